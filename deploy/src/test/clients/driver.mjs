@@ -15,12 +15,7 @@ const commands = {
   },
   get: async (key) => value(await store.get(key, { consistency: 'session' })),
   put: async (key, json, name, text) => (await store.put(key, JSON.parse(json), {}, name && { [name]: text })).status,
-  async copy(urls, key) {
-    const exact = new Folkmoot(urls.split(','), { bigint: true });
-    const { value: read } = (await exact.get(key)).json;
-    await exact.put(key, read);
-    return typeof read.id;
-  },
+  copy: async (key) => (await store.put(key, (await store.get(key)).json.value)).status,
   delete: async (key) => ((await store.delete(key)) ? 'deleted' : 'missing'),
   increment: async (key) => value(await store.increment(key)),
   async call(method, path, body, name, text) {

@@ -48,8 +48,8 @@ for line in sys.stdin:
         elif command == "get":
             found = store.get(words[0], {"consistency": "session"})
             print(value(found.json) if found else "missing")
-        elif command == "exact":
-            print(re.search(r'"value":(.*),"version"', store.get(words[0]).text)[1])
+        elif command == "copy":
+            print(store.put(words[0], store.get(words[0]).json["value"]).status)
         elif command == "put":
             headers = {words[2]: words[3]} if len(words) > 2 else {}
             print(store.put(words[0], json.loads(words[1]), headers=headers).status)

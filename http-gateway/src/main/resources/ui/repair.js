@@ -109,7 +109,7 @@ function inputs(page) {
     ${may('admin', page.names[0]) ? checkbox('Allow an internal command', page.isInternal, (isInternal) => update(page, { isInternal })) : nothing}
   </div>`;
   const version = html`<label class="block"
-    >Version of the code that this JSON is for, or empty for that of the host
+    >Version of the code that this JSON is for. A type without a migration needs none
     <input name="stateVersion" inputmode="numeric" .value=${page.stateVersion} @input=${into(page, 'stateVersion')}
   /></label>`;
   return html`${isCommand ? name : version}

@@ -20,6 +20,7 @@ const ATTEMPT_SHARE = 0.4; // of the timeout, so that a silent node leaves time 
 const SHORTEST_ATTEMPT_MS = 100;
 const AVOID_MS = 10_000; // The client does not follow a leader that has failed it within this time.
 const SILENCE_MS = 30_000; // A node sends each watch an event every 10 s.
+const JSON_KINDS = ['Null', 'Undefined', 'Boolean', 'Number', 'BigInt', 'String', 'Array', 'Object'];
 const HALF_PAIR = /\p{Surrogate}/u; // UTF-8 has no bytes for it.
 const JSON_ROUTE = /^\/(key|health|v1)\/(?!multi|keyspaces\/[^/?]+\/export)/;
 const KEY_ROUTE = /^(?:\/key|\/v1\/keyspaces\/[^/?]+(?:\/streams\/[^/?]+)?\/keys)\/([^/?]+)/;
@@ -41,17 +42,12 @@ export class Folkmoot {
   #authorization;
   #timeoutMs;
   #idempotencyKeys;
-  #bigint;
   #stampOffsetMs = -1000; // The clock may be a second ahead of the partition.
   #warned = new Set();
   #minute;
-  #hasRounded = false;
 
-  /**
-   * `ca` names a PEM file. CRDT and quorum keyspaces need `idempotencyKeys: false`. With `bigint: true`, a whole
-   * number beyond 2^53 is read as a BigInt.
-   */
-  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true, bigint } = {}) {
+  /** `ca` names a PEM file. CRDT and quorum keyspaces need `idempotencyKeys: false`. */
+  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true } = {}) {
     if (!Array.isArray(urls) || urls.length === 0) throw new TypeError('urls must be an array with at least one URL');
     if (token && !/^[!-~]+$/.test(token.trim())) throw new TypeError('A token must have only visible ASCII characters');
     if (ca && !urls.some((url) => String(url).startsWith('https://')))
@@ -63,7 +59,6 @@ export class Folkmoot {
     this.#authorization = token ? { authorization: `Bearer ${token.trim()}` } : {};
     this.#timeoutMs = timeoutMs;
     this.#idempotencyKeys = idempotencyKeys;
-    this.#bigint = bigint;
   }
 
   /** Returns null if the key does not exist. */
@@ -121,7 +116,7 @@ export class Folkmoot {
       if (answer.json.code === 'invalid_session_token') this.session = undefined;
       if ((answer.status >= 200 && answer.status < 300) || answer.status === 304) {
         if (writes) this.#follow(answer.headers['x-leader-id']);
-        return this.#exact(answer);
+        return answer;
       }
       if (!isTemporary(answer)) {
         // The log has judged the condition for all attempts. Other refusals are about this one only.
@@ -157,7 +152,7 @@ export class Folkmoot {
           for await (const event of events(response.setTimeout(SILENCE_MS))) {
             [after, failures, waits.deadline] = [event.id || after, 0, Infinity];
             if (event.type === 'compacted') throw new FolkmootError({ ...event, status: 410, headers: {} });
-            if (event.type !== 'end') yield this.#exact(event);
+            if (event.type !== 'end') yield event;
           }
         } else {
           answer = node.checked('GET', path, await read(response));
@@ -183,18 +178,6 @@ export class Folkmoot {
     if (this.#warned.has(sentence) || this.#warned.size >= 10) return;
     this.#warned.add(sentence);
     process.emitWarning(sentence, 'FolkmootWarning');
-  }
-
-  /** Reads the large whole numbers of an answer or an event again, or warns once that they are rounded. */
-  #exact(read) {
-    if (!/\d{16}/.test(read.text) || Object.keys(read.json).length === 0 || this.#hasRounded) return read;
-    const json = JSON.parse(read.text, (_, part, { source }) => {
-      if (typeof part !== 'number' || Number.isSafeInteger(part) || !/^-?\d+$/.test(source)) return part;
-      this.#hasRounded ||= !this.#bigint && `${part}` !== source;
-      return this.#bigint ? BigInt(source) : part;
-    });
-    if (this.#hasRounded) this.#warn('A whole number of an answer was rounded: give the client the option bigint');
-    return { ...read, json };
   }
 
   #path(key) {
@@ -332,12 +315,57 @@ function readPem(file) {
   return text;
 }
 
-/** Refuses what JSON.stringify would turn into null or {} without a word. */
+/** Has more digits than a double. It counts as the nearest double, but is written with all its digits. */
+class LongNumber extends Number {
+  #digits;
+
+  /** @param {string} digits */
+  constructor(digits) {
+    super(digits);
+    this.#digits = digits;
+  }
+
+  toJSON() {
+    return JSON.rawJSON(this.#digits);
+  }
+
+  toString() {
+    return this.#digits;
+  }
+}
+
+/**
+ * Parses JSON, and rounds no number. A whole one beyond 2^53 becomes a BigInt.
+ * @param {string} text
+ */
+function fromJson(text) {
+  if (!/[\d.]{16}|\d[eE][+-]?\d{3}/.test(text)) return JSON.parse(text);
+  return JSON.parse(text, (_, part, { source }) => {
+    if (typeof part !== 'number') return part;
+    if (/^-?\d+$/.test(source)) return Number.isSafeInteger(part) ? part : BigInt(source);
+    return significantDigits(source) === significantDigits(`${part}`) ? part : new LongNumber(source);
+  });
+}
+
+/** @param {string} number */
+function significantDigits(number) {
+  return /[1-9](\d*[1-9])?/.exec(number.replace(/\.|e.*/gi, ''))?.[0];
+}
+
+/** Refuses what JSON.stringify would leave out, or turn into null or {}, without a word. */
 function toJson(value) {
-  const text = JSON.stringify(value, (_, part) => {
-    if ((typeof part === 'number' && !Number.isFinite(part)) || part instanceof Map || part instanceof Set)
-      throw new TypeError(`JSON has no form for ${part}`);
-    return typeof part === 'bigint' ? JSON.rawJSON(`${part}`) : part;
+  const text = JSON.stringify(value, function (name, part) {
+    const kind = Object.prototype.toString.call(part).slice('[object '.length, -1);
+    const isLost =
+      !JSON_KINDS.includes(kind) ||
+      (kind === 'Number' && !Number.isFinite(part)) ||
+      (kind === 'Undefined' && Array.isArray(this)) ||
+      (kind === 'Null' && this[name] instanceof Date);
+    if (isLost) throw new TypeError(`JSON has no form for the ${kind} at '${name}'`);
+    if (kind === 'BigInt') return JSON.rawJSON(`${part}`);
+    if (Object.is(part, -0)) return JSON.rawJSON('-0');
+    // Without an exponent, a large double would come back as a BigInt.
+    return Number.isInteger(part) && !Number.isSafeInteger(part) ? JSON.rawJSON(part.toExponential()) : part;
   });
   if (text === undefined) throw new TypeError('A value must have a form in JSON');
   return text;
@@ -373,7 +401,7 @@ function toHeader([name, value]) {
 async function read(response) {
   const answer = { status: response.statusCode, headers: response.headers, text: await readText(response) };
   try {
-    return { ...answer, json: JSON.parse(answer.text) ?? {} };
+    return { ...answer, json: fromJson(answer.text) ?? {} };
   } catch {
     return { ...answer, json: {} }; // The answer has no body, or comes from a proxy.
   }
@@ -390,7 +418,7 @@ async function* events(response) {
       const colon = line.indexOf(':');
       if (colon > 0) fields[line.slice(0, colon)] = line.slice(colon + 1).trim();
       if (line.trim() || !fields.data) continue;
-      yield { type: fields.event, id: fields.id ?? '', text: fields.data, json: JSON.parse(fields.data) };
+      yield { type: fields.event, id: fields.id ?? '', text: fields.data, json: fromJson(fields.data) };
       fields = {};
     }
   }

@@ -15,7 +15,6 @@ import http.client
 import itertools
 import json
 import logging
-import math
 import os
 import random
 import re
@@ -383,8 +382,33 @@ def _is_open(connection):
 
 def _json(value):
     """Only half a surrogate pair needs an escape, since UTF-8 has no bytes for it."""
-    text = json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
-    return text.encode(errors="backslashreplace")
+    mark = f"number-{uuid.uuid4().hex}"  # The module json cannot write the digits of a Decimal as a number.
+    text = json.dumps(
+        value, ensure_ascii=False, allow_nan=False, separators=(",", ":"), default=lambda part: mark + _digits(part)
+    )
+    _require_text_keys(value)
+    first, *others = text.split('"' + mark)
+    return "".join([first, *(other.replace('"', "", 1) for other in others)]).encode(errors="backslashreplace")
+
+
+def _digits(part: object) -> str:
+    """Takes only a Decimal that comes back equal, as each does that the client has read."""
+    if isinstance(part, decimal.Decimal) and part.is_finite() and _parse(str(part).encode()) == part:
+        return str(part)
+    raise TypeError(f"JSON would not give this {type(part).__name__} back: convert it to a str, a float or a list")
+
+
+def _require_text_keys(value: object) -> None:
+    """The key 1 would come back as "1"."""
+    parts = [value]
+    while parts:
+        part = parts.pop()
+        if isinstance(part, dict):
+            if not all(isinstance(key, str) for key in part):
+                raise TypeError("The keys of a dict must be text, since JSON has no others")
+            parts.extend(part.values())
+        elif isinstance(part, (list, tuple)):
+            parts.extend(part)
 
 
 def _target(path, query):
@@ -430,10 +454,12 @@ def _whole(text):
 
 
 def _fraction(text):
+    """Returns a Decimal if a float would be written with other digits."""
     number = float(text)
-    if math.isinf(number):
+    if repr(number) != text:
         with contextlib.suppress(decimal.InvalidOperation):  # The exponent has more than 18 digits.
-            return decimal.Decimal(text)
+            if decimal.Decimal(text) != decimal.Decimal(repr(number)):
+                return decimal.Decimal(text)
     return number
 
 

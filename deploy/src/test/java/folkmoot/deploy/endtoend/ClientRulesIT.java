@@ -245,17 +245,14 @@ class ClientRulesIT {
         .containsExactlyInAnyOrder("1", "warning: Take care");
   }
 
-  @Test
-  void aLargeNumberKeepsItsDigitsOrGetsAWarning() {
-    String large = "{\"id\":1234567890123456789,\"text\":\"1234567890123456789\"}";
-    HttpHandler found = answer(200, "{\"key\":\"a\",\"value\":" + large + ",\"version\":1}");
-    nodes.play(found, found, found);
-    client(Language.PYTHON).send("exact", "a").expect(large);
-    ClientProcess client = client(Language.JAVASCRIPT).send("get", "a");
-    assertThat(client.next() + client.next()).contains("456800", "the option bigint");
-    nodes.play(DONE);
-    client.send("copy", nodes.urls(), "a").expect("bigint");
-    assertThat(nodes.requests.get(3).body()).isEqualTo(large);
+
+  @ParameterizedTest
+  @EnumSource(names = {"PYTHON", "JAVASCRIPT"})
+  void aNumberThatIsReadAndPutBackKeepsItsDigits(Language language) {
+    String large = "{\"id\":1234567890123456789,\"price\":0.1234567890123456789,\"far\":1E+400}";
+    nodes.play(answer(200, "{\"key\":\"a\",\"value\":" + large + ",\"version\":1}"), DONE);
+    client(language).send("copy", "a").expect("200");
+    assertThat(nodes.requests.get(1).body()).isEqualTo(large);
   }
 
   @ParameterizedTest

@@ -228,9 +228,8 @@ class EntityIncidentsIT {
         .contains("\"price\":500,", "state version: 3", "compatible with: 2");
 
     set = "entity set repairs plan bob" + euros;
-    assertThat(moot(0, set + ifUnchanged("repairs", "bob"))).contains("--state-version 1");
-    assertThat(moot(0, "entity get repairs plan bob")).contains("\"price\":5,");
-    assertThat(moot(0, set + ifUnchanged("repairs", "bob"))).hasLineCount(1);
+    assertThat(moot(2, set + ifUnchanged("repairs", "bob"))).contains("--state-version");
+    assertThat(moot(0, "entity show repairs plan bob")).contains("state version: 1");
   }
 
   @Test

@@ -299,9 +299,7 @@ class RestoreEffectsTest {
     try (EmbeddedNode node = start("node", CENTS)) {
       Shell old = moot(node, 0, "entity", "get", "shop", "customer", "ann");
       assertThat(old.out().strip()).isEqualTo("5");
-      assertThat(old.err()).contains("not migrated to version 2", "--state-version 1");
       node.client().keyspace("shop").entity(CENTS, "ann").ask(new Bill(1)).join();
-      assertThat(moot(node, 0, "entity", "get", "shop", "customer", "ann").err()).isEmpty();
 
       for (int call = 0; call < 2; call++)
         assertThat(moot(node, 0, "increment", "sum", "--key=b", "--json").out())
