@@ -1,6 +1,5 @@
 package folkmoot.embedded;
 
-import java.net.http.HttpResponse;
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +11,7 @@ import folkmoot.client.Publishers;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -34,7 +34,11 @@ final class Relay<V> {
 
   private final BiFunction<Random, Boolean, Object> samples;
 
-  Relay(String name, Class<V> valueClass, BiFunction<Random, Boolean, Object> samples, Module... modules) {
+  Relay(
+      String name,
+      Class<V> valueClass,
+      BiFunction<Random, Boolean, Object> samples,
+      Module... modules) {
     this.valueClass = valueClass;
     this.samples = samples;
     blank = valueClass.cast(samples.apply(new Random(1), true));

@@ -19,7 +19,6 @@ record DeployedType(JsonNode json) {
         .orElse(0);
   }
 
-
   /** Says why older code may still need the older states. */
   Optional<String> obstacleToMigration() {
     if (json.hasNonNull("pin")) return Optional.of("it is pinned; use `moot entity unpin` first");

@@ -1,14 +1,9 @@
 package folkmoot.deploy.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,5 +29,4 @@ final class EntityGetCommand extends EntitySubcommand {
         client().read(path("entities", type, id) + "?" + KeyPath.query("consistency", level));
     return tellField(reply, false, "state", terminal);
   }
-
 }

@@ -21,7 +21,6 @@ abstract class EntityRepairCommand extends EntityWriteCommand {
     super(dependencies);
   }
 
-
   final ExitCode repair(
       String method, String query, byte[] state, String sentence, Terminal terminal) {
     if (version < 0) throw Failure.usage("--if-version " + version + ": 0 or more");

@@ -1,11 +1,8 @@
 package folkmoot.deploy.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
-import java.util.Locale;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,7 +18,8 @@ final class EntitySetCommand extends EntityRepairCommand {
   @Option(
       names = "--state-version",
       paramLabel = "N",
-      description = "The version of the type that the JSON is of. A type with a migration needs it.")
+      description =
+          "The version of the type that the JSON is of. A type with a migration needs it.")
   Integer stateVersion;
 
   EntitySetCommand(Dependencies dependencies) {
@@ -34,6 +32,4 @@ final class EntitySetCommand extends EntityRepairCommand {
     String query = stateVersion == null ? "" : "?stateVersion=" + stateVersion;
     return repair("PUT", query, jsonOf(state), "the state is set", terminal);
   }
-
-
 }

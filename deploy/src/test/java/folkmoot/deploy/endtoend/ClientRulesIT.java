@@ -245,7 +245,6 @@ class ClientRulesIT {
         .containsExactlyInAnyOrder("1", "warning: Take care");
   }
 
-
   @ParameterizedTest
   @EnumSource(names = {"PYTHON", "JAVASCRIPT"})
   void aNumberThatIsReadAndPutBackKeepsItsDigits(Language language) {

@@ -69,10 +69,7 @@ final class EntityValues {
     try {
       if (stored > type.version() && isCompatible)
         return TypeJson.of(type).skippingReader(type.stateClass()).readValue(found.json("state"));
-      return TypeJson.state(
-          type,
-          stored,
-          found.json("state").getBytes(StandardCharsets.UTF_8));
+      return TypeJson.state(type, stored, found.json("state").getBytes(StandardCharsets.UTF_8));
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
     }

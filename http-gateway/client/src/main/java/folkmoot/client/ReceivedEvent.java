@@ -76,7 +76,9 @@ record ReceivedEvent(
     if (isOfANamesake(member))
       throw unfit(
           wanted,
-          "it is a " + className + ". Read both through a sealed interface, or rename one. If they are the same event, give the type an alias");
+          "it is a "
+              + className
+              + ". Read both through a sealed interface, or rename one. If they are the same event, give the type an alias");
     try {
       ObjectReader skipping = TypeJson.of(type).skippingReader(member);
       if (isOfNewerCode()) NewerJson.whole(type, skipping, member, body.getBytes(UTF_8));

@@ -1,7 +1,5 @@
 package folkmoot.client;
 
-import java.io.IOException;
-import folkmoot.entity.json.Losses;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -11,7 +9,9 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.util.RawValue;
 import folkmoot.client.transport.Bundle;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.Losses;
 import folkmoot.entity.json.ValueJson;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Maps the values of users with their mapper. The bodies around them are none of its business. */
@@ -19,7 +19,10 @@ record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
   private static final Values PLAIN = new Values(new ObjectMapper());
 
   Values(ObjectMapper mapper) {
-    this(mapper, mapper.reader().without(DeserializationFeature.ACCEPT_FLOAT_AS_INT), ValueJson.lossesOf(mapper));
+    this(
+        mapper,
+        mapper.reader().without(DeserializationFeature.ACCEPT_FLOAT_AS_INT),
+        ValueJson.lossesOf(mapper));
   }
 
   @SuppressWarnings("ReferenceEquality") // A mapper of the user decides by itself what it coerces.

@@ -35,10 +35,10 @@ public interface EntityEvent {
    * Reads what was emitted, and skips the fields that the class lacks. For a sealed interface it
    * reads the member of this {@link #name}.
    *
-   * @throws IllegalArgumentException if it was not emitted, is of another record (even one of the same simple name), or does not fit.
-   *     Only the event of an older version may lack a primitive field, and then it must have no
-   *     unknown one. The event of newer code that is not compatible is refused if a migration lies
-   *     between, or if a field would be lost
+   * @throws IllegalArgumentException if it was not emitted, is of another record (even one of the
+   *     same simple name), or does not fit. Only the event of an older version may lack a primitive
+   *     field, and then it must have no unknown one. The event of newer code that is not compatible
+   *     is refused if a migration lies between, or if a field would be lost
    */
   <T> T as(Class<T> type);
 }

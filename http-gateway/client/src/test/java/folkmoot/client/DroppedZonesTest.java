@@ -1,15 +1,15 @@
 package folkmoot.client;
 
-import folkmoot.entity.json.ValueJson;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.time.LocalTime;
-import java.time.LocalDate;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.entity.json.TypeJson;
+import folkmoot.entity.json.ValueJson;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -463,8 +463,6 @@ class FaithfulValuesTest {
     assertThat(times.span()).isEqualTo(Duration.ofSeconds(90));
   }
 
-
-
   @Test
   void aValueThatIsTooDeepForTheStackIsRefusedByName() throws IOException {
     Chain chain = null;
@@ -474,10 +472,11 @@ class FaithfulValuesTest {
         ("{\"next\":".repeat(995) + "null" + "}".repeat(995)).getBytes(StandardCharsets.UTF_8);
     // This loads the classes, which an overflow would leave unusable.
     throughAnEntity(new Chain(new Chain(null)));
-    FutureTask<Chain> check = new FutureTask<>(() -> {
-      TypeJson.DEFAULT.requireFaithful(deep, json, Chain.class);
-      return deep;
-    });
+    FutureTask<Chain> check =
+        new FutureTask<>(() -> {
+          TypeJson.DEFAULT.requireFaithful(deep, json, Chain.class);
+          return deep;
+        });
     new Thread(null, check, "small-stack", 64 << 10).start();
 
     assertThatThrownBy(check::get).hasMessageContaining("Chain is nested too deeply");
@@ -569,7 +568,8 @@ class FaithfulValuesTest {
 
   @Test
   void whatAClassWritesAndWhatItHasAddedSinceIsRead() {
-    assertThat(KEYS.read("{\"count\":\"7\",\"added\":0}", Counted.class)).isEqualTo(new Counted(7, 0, null));
+    assertThat(KEYS.read("{\"count\":\"7\",\"added\":0}", Counted.class))
+        .isEqualTo(new Counted(7, 0, null));
     assertThat(KEYS.read("2026", Year.class)).isEqualTo(Year.of(2026));
     assertThat(KEYS.read("-5", Byte.class)).isEqualTo((byte) -5);
     assertThat(KEYS.read("2.0", Long.class)).isEqualTo(2);

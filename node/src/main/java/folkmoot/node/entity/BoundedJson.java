@@ -1,10 +1,10 @@
 package folkmoot.node.entity;
 
-import folkmoot.entity.json.SealedTypes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.protocol.entity.EntityLimits;
@@ -12,8 +12,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes a value as JSON, and stops at a limit, so that a huge value costs little. */
 final class BoundedJson extends OutputStream {

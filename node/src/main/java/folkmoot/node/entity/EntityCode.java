@@ -103,7 +103,11 @@ public final class EntityCode<C, S, R> {
    * @param namesEventClasses true if the format lets an event have the name of its class
    */
   public record Options(
-      EntityRules rules, Optional<String> keyspaceOfNonces, ClientCode client, StepList steps, boolean namesEventClasses) {}
+      EntityRules rules,
+      Optional<String> keyspaceOfNonces,
+      ClientCode client,
+      StepList steps,
+      boolean namesEventClasses) {}
 
   /** Tells how the code of a client relates to that of the host. */
   public enum ClientCode {
@@ -319,9 +323,8 @@ public final class EntityCode<C, S, R> {
       byte[] json = states.write(given.state(), given, invocation.options().rules().rollout());
       if (type.eventRetention().isPresent() && !states.isSame(stored, json))
         context.addEvent(StoredEvent.Kind.REPAIRED, "set");
-      return context
-          .accepted(
-              given.code(), json, states.indexValues(given.state(), invocation.indexes()), done);
+      return context.accepted(
+          given.code(), json, states.indexValues(given.state(), invocation.indexes()), done);
     } catch (JsonProcessingException | LimitExceeded | StackOverflowError unfit) {
       String error = brief("The state does not fit " + type + ": " + describe(unfit));
       return Effects.none(invocation.stored(), INVALID, new byte[0], error);

@@ -196,7 +196,8 @@ final class Erasures implements Cleanup.Job {
     int version = cleanup.node.hosts().own().get(type);
     return TurnBuilder.append(
         stream,
-        new StoredEvent(StoredEvent.Kind.ERASED, id, CodeVersion.of(version), "erased", new byte[0], "")
+        new StoredEvent(
+                StoredEvent.Kind.ERASED, id, CodeVersion.of(version), "erased", new byte[0], "")
             .encode());
   }
 

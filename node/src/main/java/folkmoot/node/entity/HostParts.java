@@ -80,7 +80,7 @@ record HostParts(
             clientCode(input),
             node.steps()
                 .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE),
- node.has(Format.SAFE_DEFAULTS));
+            node.has(Format.SAFE_DEFAULTS));
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored,

@@ -1,6 +1,5 @@
 package folkmoot.node.entity;
 
-import java.util.Locale;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -9,15 +8,13 @@ import folkmoot.entity.json.TypeJson;
 import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.RolloutRule;
 import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +60,8 @@ final class StateCodec<S> {
   }
 
   /** Reads the state that an operator gives, and migrates it if that is of an older version. */
-  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored, StepList recorded) throws IOException {
+  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored, StepList recorded)
+      throws IOException {
     LimitExceeded.check(
         named.isPresent() || !isCompatibleNewer(stored),
         "the stored state is of version "

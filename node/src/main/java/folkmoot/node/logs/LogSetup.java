@@ -4,7 +4,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
-import folkmoot.entity.json.SharedMappers;
 import folkmoot.node.settings.LogFormat;
 import java.util.Iterator;
 import org.slf4j.Logger;

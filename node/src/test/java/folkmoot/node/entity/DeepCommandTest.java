@@ -53,6 +53,7 @@ class DeepCommandTest {
                 EntityRules.STANDARD,
                 Optional.empty(),
                 EntityCode.ClientCode.SAME,
-                StepList.NONE, true)));
+                StepList.NONE,
+                true)));
   }
 }

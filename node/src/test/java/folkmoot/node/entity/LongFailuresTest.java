@@ -105,7 +105,11 @@ class LongFailuresTest {
             Set.of(),
             Set.of(),
             new EntityCode.Options(
-                EntityRules.STANDARD, Optional.empty(), EntityCode.ClientCode.SAME, StepList.NONE, true));
+                EntityRules.STANDARD,
+                Optional.empty(),
+                EntityCode.ClientCode.SAME,
+                StepList.NONE,
+                true));
     EntityCode<Go, Long, Long> code = new EntityCode<>(throwing(huge(part)));
     assertShort(EntityCode.class, () -> code.run(invocation).error());
   }

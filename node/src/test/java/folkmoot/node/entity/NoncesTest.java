@@ -80,7 +80,11 @@ class NoncesTest {
             42, new EntityId("job", "ann"), CodeVersion.of(1), "Tick", "{}".getBytes(UTF_8));
     var options =
         new EntityCode.Options(
-            EntityRules.STANDARD, Optional.of(keyspace), EntityCode.ClientCode.SAME, StepList.NONE, true);
+            EntityRules.STANDARD,
+            Optional.of(keyspace),
+            EntityCode.ClientCode.SAME,
+            StepList.NONE,
+            true);
     Effects effects =
         new EntityCode<>(type(requests))
             .run(

@@ -18,7 +18,8 @@ import java.util.HexFormat;
  *     empty unless the event was emitted at format 21 or later
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, byte[] body, String className) {
+public record StoredEvent(
+    Kind kind, Digest id, CodeVersion code, String name, byte[] body, String className) {
   /** The position of a constant is stored. */
   public enum Kind {
     EMITTED,
@@ -32,13 +33,14 @@ public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, b
 
   @SuppressWarnings("EnumOrdinal") // The reader takes the constant by its position.
   public byte[] encode() {
-    ByteWriter bytes = new ByteWriter()
-        .code(kind.ordinal())
-        .bits(id.high())
-        .bits(id.low())
-        .number(code.encode())
-        .text(name)
-        .block(body);
+    ByteWriter bytes =
+        new ByteWriter()
+            .code(kind.ordinal())
+            .bits(id.high())
+            .bits(id.low())
+            .number(code.encode())
+            .text(name)
+            .block(body);
     return (className.isEmpty() ? bytes : bytes.text(className)).toBytes();
   }
 
@@ -52,6 +54,6 @@ public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, b
                 CodeVersion.read(from),
                 from.text(),
                 from.block(),
- from.hasMore() ? from.text() : ""));
+                from.hasMore() ? from.text() : ""));
   }
 }

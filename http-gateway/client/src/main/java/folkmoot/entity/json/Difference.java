@@ -1,10 +1,8 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.databind.node.NumericNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
@@ -28,7 +26,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Names the first place at which a value that was read from JSON is not the one that was written.
@@ -75,7 +72,6 @@ record Difference(String path, String what) {
   static Difference here(String what) {
     return new Difference("", what);
   }
-
 
   private static Difference ofClasses(Object given, Object read) {
     return here(
@@ -207,8 +203,7 @@ record Difference(String path, String what) {
         if (found == null) continue;
         // The equals of Scala ignores the class of a number, and the order of a collection.
         if (ScalaProducts.isElement(given, field)) return found.below("." + field.getName());
-        if (field.getType() == MathContext.class)
-          return found.below("." + field.getName());
+        if (field.getType() == MathContext.class) return found.below("." + field.getName());
         // The equals that Kotlin and Scala generate ignores the fields in the body of a class.
         if (SealedTypes.isLikeRecord(given.getClass()) && !Shape.isLazy(field))
           return shape.isWritten(field) ? found.below("." + field.getName()) : notWritten(field);
@@ -226,7 +221,6 @@ record Difference(String path, String what) {
       }
       return null;
     }
-
 
     private Difference collections(Collection<?> given, Collection<?> read) {
       if ((given instanceof List && !(read instanceof List))
@@ -290,7 +284,8 @@ record Difference(String path, String what) {
     private Collection<?> inOrderOf(Collection<?> given, Collection<?> read) {
       if (!(given instanceof Set)
           || given.size() < 2
-          || (countsOrderOfSets && given.spliterator().hasCharacteristics(Spliterator.ORDERED))) return read;
+          || (countsOrderOfSets && given.spliterator().hasCharacteristics(Spliterator.ORDERED)))
+        return read;
       UnaryOperator<Object> identity = read.containsAll(given) ? item -> item : Search::json;
       Map<Object, List<Object>> alike = new HashMap<>();
       for (Object item : read)

@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import java.io.IOException;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Refuses a time in UTC for a {@code LocalDateTime}, whose reader would drop the Z. */
 final class DroppedZones extends DelegatingDeserializer {

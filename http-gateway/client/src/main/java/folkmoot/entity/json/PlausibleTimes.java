@@ -1,7 +1,5 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.datatype.jsr310.deser.LocalDateTimeDeserializer;
-import java.time.LocalTime;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
@@ -10,11 +8,12 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.cfg.ContextAttributes;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.datatype.jsr310.deser.LocalDateTimeDeserializer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
@@ -65,7 +64,8 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
     // A module of the user may have another reader, which decides by itself.
-    if (innermost(plain).getClass() == LocalDateTimeDeserializer.class) return new DroppedZones(plain);
+    if (innermost(plain).getClass() == LocalDateTimeDeserializer.class)
+      return new DroppedZones(plain);
     return has(OF_COMMANDS.getAttribute(PlausibleTimes.class), bean.getBeanClass())
         ? new Checked(plain)
         : plain;

@@ -1,6 +1,5 @@
 package folkmoot.entity.json;
 
-import java.lang.reflect.TypeVariable;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -17,6 +16,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.Converter;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.TypeVariable;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,14 +1,13 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.databind.introspect.AnnotatedConstructor;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedConstructor;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tells which fields make up a value of a class, and which of them Jackson writes. */
 final class Shape {
@@ -114,7 +114,9 @@ final class Shape {
     return isWritten(field) && !isAmong(field, converted);
   }
 
-  /** Tells whether a class that is written as its properties has none for this part of its value. */
+  /**
+   * Tells whether a class that is written as its properties has none for this part of its value.
+   */
   boolean isLeftOut(Field field) {
     return !isWritten(field)
         && !written.isEmpty()
@@ -143,7 +145,9 @@ final class Shape {
     record.fields().forEach(members::add);
     record.memberMethods().forEach(members::add);
     return !record.hasAnnotations()
-        && members.stream().allMatch(member -> member.getAllAnnotations() == null || member.getAllAnnotations().size() == 0)
+        && members.stream()
+            .allMatch(member ->
+                member.getAllAnnotations() == null || member.getAllAnnotations().size() == 0)
         && record.getConstructors().stream().allMatch(Shape::hasPlainParameters)
         && description.findProperties().size() == record.getRawType().getRecordComponents().length
         && description.findProperties().stream()

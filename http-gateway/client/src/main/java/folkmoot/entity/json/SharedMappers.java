@@ -1,12 +1,10 @@
 package folkmoot.entity.json;
 
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import java.util.function.Consumer;
 
 /** Knows the mappers that all clients and nodes of a process share. */
 public final class SharedMappers {
   private SharedMappers() {}
-
 
   /**
    * Empties their caches, which hold each class that they have mapped, and so its class loader.

@@ -1,7 +1,5 @@
 package folkmoot.entity.json;
 
-import java.util.Locale;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,14 +7,15 @@ import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import folkmoot.entity.EntityType;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.function.Consumer;
 
 /** Holds the mappers of one type of entities. Types without modules and aliases share them. */
 public final class TypeJson {
@@ -111,7 +110,6 @@ public final class TypeJson {
     return growing;
   }
 
-
   /** Returns the writer of a state or a command that will be read as this class. */
   public ObjectWriter writerFor(Class<?> type) {
     return SealedNames.needsName(type) ? stored.writerFor(type) : stored.writer();
@@ -165,8 +163,7 @@ public final class TypeJson {
     }
   }
 
-  private static <S> S migrated(
-      EntityType<?, S, ?> type, int storedVersion, byte[] json)
+  private static <S> S migrated(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
     if (storedVersion < type.retiredBelow() && type.retiredBelow() > 1)
       throw new JsonMappingException(

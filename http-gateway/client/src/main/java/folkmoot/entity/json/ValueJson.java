@@ -87,7 +87,7 @@ public final class ValueJson {
     }
     if (given.isObject())
       return given.properties().stream()
-          .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())))
+              .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())))
           && written.properties().stream()
               .noneMatch(field -> isZero(field.getValue()) && !given.has(field.getKey()));
     // Jackson takes digits for the position of a constant.

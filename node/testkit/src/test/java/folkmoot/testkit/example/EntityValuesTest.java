@@ -1,11 +1,11 @@
 package folkmoot.testkit.example;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.LongNode;
 import folkmoot.client.FolkmootException;
 import folkmoot.entity.Effect;
@@ -185,7 +185,11 @@ class EntityValuesTest {
           .hasMessageContaining("it is a " + Refund.Failed.class.getName());
       assertThat(events.get(0).as(Payment.Failed.class)).isEqualTo(new Payment.Failed(1));
       assertThat(events.get(1).as(Failure.class)).isEqualTo(new Refund.Failed(2));
-      assertThat(cluster.events(order.alias("Failed", Payment.Failed.class)).get(1).as(Payment.Failed.class))
+      assertThat(
+              cluster
+                  .events(order.alias("Failed", Payment.Failed.class))
+                  .get(1)
+                  .as(Payment.Failed.class))
           .isEqualTo(new Payment.Failed(2));
     }
   }
@@ -231,9 +235,11 @@ class EntityValuesTest {
                     Effect.reply(
                         new After(
                             List.of(
-new ObjectMapper().valueToTree(act.what().equals("renamed")
-                                    ? new Renamed(50)
-                                    : new Grown(0, "EUR"))))))
+                                new ObjectMapper()
+                                    .valueToTree(
+                                        act.what().equals("renamed")
+                                            ? new Renamed(50)
+                                            : new Grown(0, "EUR"))))))
             .version(2);
     try (EntityCluster cluster = EntityCluster.of(1).types(after).start()) {
       var old = cluster.entity(before, "ann");
