@@ -2148,7 +2148,7 @@ paths:
       operationId: setEntity
       tags: [entities]
       parameters:
-        - { name: stateVersion, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "The version of the body, which the host migrates first. Without it, that of the host." }
+        - { name: stateVersion, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "The version of the body, which the host migrates first. A type with a migration needs it. Otherwise it is that of the host." }
         - { name: If-Match, in: header, schema: { type: string }, description: "The ETag of the entity, or * for any. Either this or If-None-Match is needed." }
         - { name: If-None-Match, in: header, schema: { type: string }, description: "Only *, which holds if the entity has neither a state nor timers." }
         - { name: remember, in: query, schema: { type: integer, minimum: 60000, maximum: 86400000 }, description: "As for a command." }
@@ -3585,6 +3585,7 @@ components:
         id: { type: string, description: "A consumer detects a repeated event by it." }
         at: { type: integer, format: int64, description: "Milliseconds since 1970." }
         name: { type: string }
+        class: { type: string, description: "The full name of its class, which tells two events of one name apart. Events from before format 21 lack it." }
         typeVersion: { type: integer, format: int32 }
         compatibleWith: { type: integer, format: int32, description: "The lowest version of the type that can read this event, if it is below `typeVersion`." }
         migratedVersion: { type: integer, format: int32, description: "The highest version up to `typeVersion` to which the type has a migration, if the nodes know of one." }

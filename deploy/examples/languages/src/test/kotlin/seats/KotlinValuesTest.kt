@@ -39,7 +39,7 @@ class KotlinValuesTest {
     private val show =
         EntityType.of("show", Change::class.java, Show::class.java, String::class.java, Show()) { _, state, change ->
             Effect.persist(state.after(change), "done")
-        }.modules(kotlinModule()).strict()
+        }.modules(kotlinModule())
 
     @Test
     fun whatWouldBeLostIsRefused() {

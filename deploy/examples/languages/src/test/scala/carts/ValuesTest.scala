@@ -39,7 +39,6 @@ class ValuesTest {
       .of[Store, Sample, Sample]("sample", classOf[Store], classOf[Sample], classOf[Sample], Sample(),
         (_: EntityContext[Store], _: Sample, store: Store) => Effect.persist(samples(store.number), Sample()))
       .modules(DefaultScalaModule)
-      .strict()
     Using.resource(EntityCluster.of(1).types(sample).start()) { cluster =>
       val entity = cluster.entity(sample, "a")
       check { number =>

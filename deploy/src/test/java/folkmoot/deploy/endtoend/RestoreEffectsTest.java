@@ -281,7 +281,7 @@ class RestoreEffectsTest {
   }
 
   @Test
-  void aStateThatIsNotMigratedIsNotCopiedWithoutAWarning() {
+  void aStateThatIsNotMigratedIsNotCopiedWithoutItsVersion() {
     try (EmbeddedNode node = start("node", EUROS)) {
       for (int call = 0; call < 2; call++)
         moot(
@@ -299,6 +299,8 @@ class RestoreEffectsTest {
     try (EmbeddedNode node = start("node", CENTS)) {
       Shell old = moot(node, 0, "entity", "get", "shop", "customer", "ann");
       assertThat(old.out().strip()).isEqualTo("5");
+      assertThat(moot(node, 2, "entity set shop customer bob 5 --if-version 0".split(" ", -1)).err())
+          .contains("--state-version");
       node.client().keyspace("shop").entity(CENTS, "ann").ask(new Bill(1)).join();
 
       for (int call = 0; call < 2; call++)
