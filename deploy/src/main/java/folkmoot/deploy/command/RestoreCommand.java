@@ -148,9 +148,8 @@ final class RestoreCommand extends BackupFileCommand {
       paused.forEach(name -> commands.add("moot entity resume " + Terminal.plain(name)));
       if (pausedSagas > 0) commands.add("moot saga resume");
       if (commands.isEmpty()) return Optional.empty();
-      return Optional.of(
-          "the restored work %s paused until you run `%s`"
-              .formatted(isDryRun ? "would be" : "is", String.join(" && ", commands)));
+      String state = isDryRun ? "the restored work would be" : "the restored work is";
+      return Optional.of(state + " paused until you run `" + String.join(" && ", commands) + "`");
     }
   }
 

@@ -17,8 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -55,9 +53,9 @@ class BackupFuzzTest {
     Path file = Files.write(Files.createTempFile("backup", ".zip"), content);
     Files.writeString(file, HexFormat.of().formatHex(Hash.sha256().digest(content)), APPEND);
     try (BackupFile backup = BackupFile.open(file, "shop.zip")) {
-      Map<String, Manifest.Entry> all = new TreeMap<>();
-      backup.manifest().keyspaces().forEach(each -> all.put(each.name(), each));
-      assertThat(backup.manifest().warnings(all)).doesNotContainNull();
+      Manifest manifest = backup.manifest();
+      assertThat(manifest.gapsOf(manifest.keyspaces())).doesNotContainNull();
+      assertThat(manifest.notes()).doesNotContainNull();
       return true;
     } catch (Failure refused) {
       assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);

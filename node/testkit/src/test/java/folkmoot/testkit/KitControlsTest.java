@@ -24,6 +24,7 @@ class KitControlsTest {
 
   private static final EntityType<Add, Integer, Integer> SUM =
       EntityType.of("sum", Add.class, Integer.class, Integer.class, 0, KitControlsTest::add)
+          .expect("zero")
           .events(Duration.ofDays(1));
 
   private static Effect<Integer, Integer> add(EntityContext<Add> context, Integer sum, Add add) {
