@@ -4,7 +4,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
-import folkmoot.entity.json.SharedMappers;
 import folkmoot.node.settings.LogFormat;
 import java.util.Iterator;
 import org.slf4j.Logger;
@@ -23,7 +22,6 @@ public final class LogSetup {
    */
   public static void apply(LoggerContext context, String nodeId, LogFormat format) {
     context.putProperty(NODE_ID, nodeId);
-    SharedMappers.warnIn(context.getLogger("folkmoot.client")::warn);
     if (format == LogFormat.TEXT) return;
     Iterator<Appender<ILoggingEvent>> appenders =
         context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders();
