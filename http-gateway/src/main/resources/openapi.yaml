@@ -56,7 +56,8 @@ paths:
       - $ref: "#/components/parameters/ifMatch"
       - $ref: "#/components/parameters/ifNoneMatch"
     get:
-      summary: Read a key, by default at `eventual`.
+      summary: Read a key, by default at the node that is asked.
+      description: Without a level, a replica that may be more than 3 s behind reads at `strong`. So a node that is cut off answers 503.
       operationId: readKey
       responses:
         "200": { $ref: "#/components/responses/Value" }
@@ -252,7 +253,7 @@ paths:
         All of a page is from one state, that after the entry `index`. A page ends after `limit` keys or 1 MiB, whichever comes first;
         one key that is larger is a page of its own. Several pages are several states - a key that is there all the time is told
         exactly once, none is told twice, and what is written meanwhile is told or not; strong pages never go back, nor do those of one session. Of a keyspace of
-        several partitions a page is of one state of each of them.
+        several partitions a page is of one state of each of them. A quorum keyspace is scanned at its own level, unless `consistency` names another.
 
 
         In a keyspace of the strategy crdt a page is what the node that is asked has then (of texts, which are put together one after the
@@ -295,7 +296,8 @@ paths:
                             key: { type: string }
                             value: {}
                             version: { type: integer, format: int64 }
-                            conflict: { type: boolean, description: True if this is the latest of several siblings. }
+                            conflict: { type: boolean, description: True if the key has siblings. }
+                            siblings: { type: array, minItems: 2, description: "The values of a key with a conflict, instead of `value`." }
                         - { $ref: "#/components/schemas/MergedKey" }
                   cursor: { type: [string, "null"], description: Null if there are no keys behind. }
                   index: { type: [integer, "null"], format: int64, description: "Null of several partitions, each of which has a log of its own, and of what has none." }
@@ -571,8 +573,8 @@ paths:
         schema: { type: string, default: "" }
       - name: deletions
         in: query
-        description: With true, a watch of CRDT keys also sends `delete` (`{"key"}`). All other watches always do, and refuse false.
-        schema: { type: boolean }
+        description: With false, a watch of CRDT keys omits the event `delete` (`{"key"}`). All other watches refuse false.
+        schema: { type: boolean, default: true }
       - name: entityType
         in: query
         description: >-
@@ -619,8 +621,8 @@ paths:
         then `present` (`{}`), once; and from then on each key that has changed, by whomever, as `value` with all that it is by then. A key
         that changes faster than its client reads is told as it is when its turn comes, so that the last value of every key that has
         changed is always told, and those between may not be; a value may be told twice. `progress` (`{}`) comes first and whenever nothing else has for a while, `end`
-        (`{"reason":"slow|stopping|closed"}`) last. There are no ids - whoever comes back is told all anew - so `from` and `Last-Event-ID`
-        are a 400.
+        (`{"reason":"slow|stopping|closed"}`) last. A deleted key gets `delete`. The only id is `resume`. A client that comes back with it
+        gets all values again, and a `delete` for each deleted key. Any other `from` or `Last-Event-ID` is a 400.
       operationId: watch
       responses:
         "200":
@@ -1860,6 +1862,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/gaps" }
         - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "The newest first; from is then the highest version." }
         - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
         - { $ref: "#/components/parameters/consistency" }
@@ -1894,6 +1897,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/gaps" }
         - { $ref: "#/components/parameters/consumer" }
         - { $ref: "#/components/parameters/eventTypes" }
         - { $ref: "#/components/parameters/lastEvent" }
@@ -1909,6 +1913,8 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/gaps" }
+        - { $ref: "#/components/parameters/since" }
         - { $ref: "#/components/parameters/consumer" }
         - { $ref: "#/components/parameters/eventTypes" }
         - { $ref: "#/components/parameters/lastEvent" }
@@ -1984,6 +1990,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/gaps" }
         - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "The newest first; from is then the highest version." }
         - { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }, description: "The most items of the page." }
         - { $ref: "#/components/parameters/consistency" }
@@ -2019,6 +2026,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/gaps" }
         - { name: follow, in: query, schema: { type: boolean, default: true }, description: "With false it ends after the events that are stored at its beginning." }
         - { $ref: "#/components/parameters/eventTypes" }
         - { $ref: "#/components/parameters/lastEvent" }
@@ -2035,6 +2043,8 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/firstEvent" }
+        - { $ref: "#/components/parameters/gaps" }
+        - { $ref: "#/components/parameters/since" }
         - { name: follow, in: query, schema: { type: boolean, default: true }, description: "With false it ends after the events that are stored at its beginning." }
         - { name: partition, in: query, schema: { type: integer, minimum: 0, maximum: 255 }, description: "With several partitions, this or slices is needed. After a split, it gets 409 partitions_changed without slices." }
         - { name: slices, in: query, schema: { type: string, pattern: "^[0-9]{1,4}-[0-9]{1,4}$" }, description: "An inclusive range of the slices 0 to 1023, within one partition." }
@@ -2106,7 +2116,7 @@ paths:
       - { $ref: "#/components/parameters/timeout" }
     get:
       summary: List the entities of a type that have a state, in the order of their ids or of a sorted index.
-      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`.
+      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`. A type that no node has, and of which nothing is stored, gives 404 `entity_type_not_found`.
       operationId: listEntities
       tags: [entities]
       responses:
@@ -2327,7 +2337,7 @@ paths:
       operationId: readEntityEvents
       tags: [entities]
       parameters:
-        - { name: after, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "The number of the last event that is not wanted." }
+        - { name: after, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "The number of the last event that is not wanted. Above 0, it gets 410 compacted if the next one has expired." }
         - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1, maximum: 10000 }, description: "The most events. Without it, as of a scan." }
       responses:
         "200":
@@ -2673,7 +2683,9 @@ components:
         in some keyspaces. A stream whose token loses its right ends with the event `end` and `{"reason":"access_changed"}`.
   parameters:
     firstEvent: { name: from, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "The number of the first event. Without it, the oldest; with reverse the newest; with a consumer the one after its position." }
-    consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from." }
+    gaps: { name: gaps, in: query, schema: { enum: [refuse, skip] }, description: "With skip, a reader passes over trimmed events. Otherwise it gets 410 compacted, and goes on from the number in oldest." }
+    since: { name: since, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "From the first progress of a subscription that began at the oldest event. The trims before that do not count." }
+    consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from. One that has followed another stream gets 409 other_stream." }
     eventTypes: { name: types, in: query, schema: { type: string }, description: "Only events of these types, with commas between." }
     lastEvent: { name: Last-Event-ID, in: header, schema: { type: integer, format: int64 }, description: "Begins after this number, in spite of from and consumer." }
     keyspace:
@@ -3175,14 +3187,14 @@ components:
     Subscription:
       description: >-
         Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
-        2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping`, `busy` or `unavailable`; connect again with the last id. In a keyspace it may also be `complete` or `dropped`. `refused` is as for a watch.
+        2 s of silence; it has `caughtUp`, and `oldest` if it has passed over deleted numbers. `compacted` has `error`, `code` and `oldest`, and ends a subscription that has missed trimmed events. `end` has the reason `stopping`, `busy` or `unavailable`; connect again with the last id. In a keyspace it may also be `complete` or `dropped`. `refused` is as for a watch.
         If `from` is beyond the next event, the first `progress` has `ahead` and the `last` number. A Last-Event-ID or a consumer beyond
         the last event gets 409 ahead_of_stream, and so does a position that a restore or a recovery has skipped.
         A subscription that waits at such a position ends with `unavailable`.
       content: { text/event-stream: { schema: { type: string } } }
     ServiceFailure:
       description: >-
-        400, 401, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 429 may also be waiting_requests or subscriptions.
+        400, 401, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. A read of events may get 410 compacted, with `oldest`. 429 may also be waiting_requests or subscriptions.
       content:
         application/json:
           schema:
@@ -3192,7 +3204,7 @@ components:
               - { $ref: "#/components/schemas/UnknownOutcome" }
     KeyReused:
       description: >-
-        The Idempotency-Key stands for another request, or what this session has seen was lost; nothing was applied.
+        The Idempotency-Key stands for another request, what this session has seen was lost, or the key has siblings that must be read first; nothing was applied.
       content:
         application/json:
           schema:
@@ -3200,7 +3212,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost] }
+              code: { enum: [stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost, too_many_siblings, unread_siblings] }
               outcome: { const: not_applied }
     Refused:
       description: It cannot be met as asked, however often it is sent.
