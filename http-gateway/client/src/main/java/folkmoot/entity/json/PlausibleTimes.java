@@ -8,11 +8,12 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.cfg.ContextAttributes;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.datatype.jsr310.deser.LocalDateTimeDeserializer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
@@ -38,7 +39,8 @@ final class PlausibleTimes extends BeanDeserializerModifier {
           ZonedDateTime.class,
           Duration.class,
           Date.class,
-          LocalDate.class);
+          LocalDate.class,
+          LocalTime.class);
 
   private static final long serialVersionUID = 1;
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]*)?");
@@ -47,6 +49,7 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   private static final Pattern OWN_SECONDS = Pattern.compile("-?[0-9]+\\.[0-9]{9}");
 
   private static final Pattern AFTER_MIDNIGHT = Pattern.compile("T[0:.]*[1-9]");
+  private static final Pattern WITH_DATE = Pattern.compile("-[0-9]{2}T");
   private static final long MAX_SECONDS = Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
 
   private static ContextAttributes checking(Class<?>... times) {
@@ -60,10 +63,16 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   @Override
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
-    if (bean.getBeanClass() == LocalDateTime.class) return new DroppedZones(plain, "a value");
+    // A module of the user may have another reader, which decides by itself.
+    if (innermost(plain).getClass() == LocalDateTimeDeserializer.class)
+      return new DroppedZones(plain);
     return has(OF_COMMANDS.getAttribute(PlausibleTimes.class), bean.getBeanClass())
         ? new Checked(plain)
         : plain;
+  }
+
+  private static JsonDeserializer<?> innermost(JsonDeserializer<?> reader) {
+    return reader.getDelegatee() == null ? reader : innermost(reader.getDelegatee());
   }
 
   /** Returns the end of a sentence about a number, or null if it gives a plausible time. */
@@ -109,6 +118,8 @@ final class PlausibleTimes extends BeanDeserializerModifier {
       String fault = isNumber ? faultOf(text, value) : null;
       if (value instanceof LocalDate && AFTER_MIDNIGHT.matcher(text).find())
         fault = "has a time of day, which a LocalDate would lose";
+      if (value instanceof LocalTime && WITH_DATE.matcher(text).find())
+        fault = "has a date, which a LocalTime would lose";
       return fault == null ? value : context.reportInputMismatch(this, "%s %s", text, fault);
     }
   }
