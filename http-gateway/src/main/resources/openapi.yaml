@@ -51,6 +51,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/bodyDigest"
       - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/callStamp"
       - $ref: "#/components/parameters/ifMatch"
@@ -129,6 +130,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/bodyDigest"
       - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/callStamp"
       - $ref: "#/components/parameters/ifMatch"
@@ -489,6 +491,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/bodyDigest"
       - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/callStamp"
     post:
@@ -668,6 +671,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
       - $ref: "#/components/parameters/forward"
       - $ref: "#/components/parameters/idempotencyKey"
+      - $ref: "#/components/parameters/bodyDigest"
       - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/callStamp"
     post:
@@ -2774,7 +2778,9 @@ components:
         For a write: however often it is sent with the same key, to whichever node, it is applied at most once, and the
         first answer is repeated (with `Idempotent-Replay: true`). The key stands for method, route, key, body and conditions; not
         for `w` and `timeout`. It is the value of the header as it stands - with quotes around it, as a structured field has them
-        (RFC 8941), it is another key than without. It is remembered for 10 minutes, of the latest 100 000 keys, unless set otherwise.
+        (RFC 8941), it is another key than without. It is remembered for 10 minutes, unless set otherwise.
+        Begin a key that serves only one call with `moot~`: a partition keeps the latest 100 000 of those. With 10 million
+        other keys, it answers a new one with 429. Under those, the spaces and the order of fields in a body may differ.
       schema: { type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$" }
     done:
       name: done
@@ -2789,6 +2795,13 @@ components:
         forgotten since, the answer is 504 `idempotency_key_forgotten`, and this attempt is not applied. A first attempt
         that was held up in the cluster can get that answer, too.
       schema: { type: integer, format: int64, minimum: 0 }
+    bodyDigest:
+      name: X-Body-Digest
+      in: header
+      description: >-
+        For a write with an `Idempotency-Key` that does not begin with `moot~`: a text that is compared in place of the
+        body. A client whose arrays are sets sends a digest of the sorted body.
+      schema: { type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$" }
     callStamp:
       name: X-Call-Stamp
       in: header
@@ -3231,7 +3244,7 @@ components:
     Busy:
       description: >-
         Past a limit, whose name is the `code` (requests_in_flight, held_bytes, client_rate, uncommitted_bytes, apply_lag,
-        waiting_reads, forwarded_operations, link_bytes, watches); nothing was applied; try again after Retry-After seconds.
+        waiting_reads, forwarded_operations, link_bytes, watches, too_many_idempotency_keys); nothing was applied; try again after Retry-After seconds.
       headers: { Retry-After: { schema: { type: integer, format: int32 } } }
       content: { application/json: { schema: { $ref: "#/components/schemas/Error" } } }
     Unserved:

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.util.function.Function;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -95,15 +97,12 @@ public final class EventStream {
    */
   public CompletableFuture<Long> append(
       long expectedVersion, List<NewEvent> events, WriteOptions options) {
-    Supplier<String> body =
-        () ->
-            body(
-                EXPECTED,
-                expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
-                events);
+    Object version = expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion;
+    Supplier<String> body = () -> body(EXPECTED, version, events);
+    Supplier<String> sorted = () -> body(EXPECTED, version, events, calls.values()::withSortedSets);
     return options.isEmpty()
         ? append(body, (alone, call) -> alone.ask(call, EventStream::versionIn))
-        : calls.ask(() -> options.addTo(events("POST", body.get())), EventStream::versionIn);
+        : calls.ask(() -> options.addTo(events("POST", body.get()), sorted), EventStream::versionIn);
   }
 
   /** Appends in a bundle if it can, and else by {@code alone}. */
@@ -193,6 +192,10 @@ public final class EventStream {
   }
 
   private String body(String field, Object version, List<NewEvent> events) {
+    return body(field, version, events, calls.values()::write);
+  }
+
+  private static String body(String field, Object version, List<NewEvent> events, Function<Object, String> json) {
     return Values.plain(
         Map.of(
             field,
@@ -200,7 +203,7 @@ public final class EventStream {
             "events",
             events.stream()
                 .map(
-                    event -> Map.of("type", event.type(), "data", calls.values().raw(event.data())))
+                    event -> Map.of("type", event.type(), "data", new RawValue(json.apply(event.data()))))
                 .toList()));
   }
 
@@ -296,7 +299,7 @@ public final class EventStream {
   /** Sets a key at this stream, and returns its version. */
   public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
     return calls.ask(
-        () -> options.addTo(ofKey("PUT", key, calls.values().write(value))),
+        () -> options.addTo(ofKey("PUT", key, calls.values().write(value)), () -> calls.values().withSortedSets(value)),
         KeyspaceClient::version);
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.databind.util.RawValue;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,9 +52,9 @@ public final class Txn {
     }
   }
 
-  private record Part(String key, Function<Values, Map<String, Object>> more) {
-    Map<String, Object> fields(Values values) {
-      Map<String, Object> fields = new HashMap<>(more.apply(values));
+  private record Part(String key, Function<Function<Object, String>, Map<String, Object>> more) {
+    Map<String, Object> fields(Function<Object, String> json) {
+      Map<String, Object> fields = new HashMap<>(more.apply(json));
       fields.put("key", key);
       return fields;
     }
@@ -97,50 +98,50 @@ public final class Txn {
   }
 
   public static Condition exists(String key) {
-    return new Condition(new Part(key, values -> Map.of("op", "exists")));
+    return new Condition(new Part(key, json -> Map.of("op", "exists")));
   }
 
   public static Condition absent(String key) {
-    return new Condition(new Part(key, values -> Map.of("op", "absent")));
+    return new Condition(new Part(key, json -> Map.of("op", "absent")));
   }
 
   /** Holds if the key has this version. A missing key has version 0. */
   public static Condition version(String key, long version) {
-    return new Condition(new Part(key, values -> Map.of("version", version)));
+    return new Condition(new Part(key, json -> Map.of("version", version)));
   }
 
   public static Condition value(String key, Is is, Object value) {
     return new Condition(
         new Part(
             key,
-            values ->
-                Map.of("op", is.name().toLowerCase(Locale.ROOT), "value", values.raw(value))));
+            json ->
+                Map.of("op", is.name().toLowerCase(Locale.ROOT), "value", new RawValue(json.apply(value)))));
   }
 
   public static Step get(String key) {
-    return new Step("get", new Part(key, values -> Map.of()));
+    return new Step("get", new Part(key, json -> Map.of()));
   }
 
   public static Step put(String key, Object value) {
-    return new Step("put", new Part(key, values -> Map.of("value", values.raw(value))));
+    return new Step("put", new Part(key, json -> Map.of("value", new RawValue(json.apply(value)))));
   }
 
   public static Step put(String key, Object value, Duration ttl) {
     return new Step(
-        "put", new Part(key, values -> Map.of("value", values.raw(value), "ttl", ttl.toMillis())));
+        "put", new Part(key, json -> Map.of("value", new RawValue(json.apply(value)), "ttl", ttl.toMillis())));
   }
 
   public static Step delete(String key) {
-    return new Step("delete", new Part(key, values -> Map.of()));
+    return new Step("delete", new Part(key, json -> Map.of()));
   }
 
   public static Step increment(String key, long by) {
-    return new Step("increment", new Part(key, values -> Map.of("by", by)));
+    return new Step("increment", new Part(key, json -> Map.of("by", by)));
   }
 
   /** Changes only the lifetime of a key. */
   public static Step extend(String key, Duration ttl) {
-    return new Step("extend", new Part(key, values -> Map.of("ttl", ttl.toMillis())));
+    return new Step("extend", new Part(key, json -> Map.of("ttl", ttl.toMillis())));
   }
 
   boolean mayWrite() {
@@ -154,15 +155,16 @@ public final class Txn {
         .findFirst();
   }
 
-  String body(Values values) {
+  /** Returns the body, in which the given function has written the values. */
+  String body(Function<Object, String> json) {
     return Values.plain(
         Map.of(
-            "compare", conditions.stream().map(condition -> condition.part.fields(values)).toList(),
-            "then", steps(then, values),
-            "else", steps(otherwise, values)));
+            "compare", conditions.stream().map(condition -> condition.part.fields(json)).toList(),
+            "then", steps(then, json),
+            "else", steps(otherwise, json)));
   }
 
-  private static List<?> steps(List<Step> steps, Values values) {
-    return steps.stream().map(step -> Map.of(step.verb, step.part.fields(values))).toList();
+  private static List<?> steps(List<Step> steps, Function<Object, String> json) {
+    return steps.stream().map(step -> Map.of(step.verb, step.part.fields(json))).toList();
   }
 }

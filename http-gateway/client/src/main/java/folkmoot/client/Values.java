@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.entity.json.SortedJson;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -37,6 +38,12 @@ record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
 
   RawValue raw(Object value) {
     return new RawValue(write(value));
+  }
+
+  /** Writes a value that {@link #write} has taken, in the same way in every JVM. */
+  String withSortedSets(Object value) {
+    byte[] json = SortedJson.withSortedSets(mapper, value, /* sortsScalaSets= */ true);
+    return new String(json, StandardCharsets.UTF_8);
   }
 
   String write(Object value) {

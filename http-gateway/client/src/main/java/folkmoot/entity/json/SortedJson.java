@@ -125,14 +125,19 @@ public final class SortedJson {
 
   /** Writes a value with all its sets in one order, also those in a field of the type Object. */
   public static byte[] withSortedSets(ObjectMapper mapper, Object value) {
+    return withSortedSets(mapper, value, /* sortsScalaSets= */ false);
+  }
+
+  /** Does the same, and may sort the sets of Scala, which stored nonces have in their own order. */
+  public static byte[] withSortedSets(ObjectMapper mapper, Object value, boolean sortsScalaSets) {
     try {
-      return sortSets(mapper, value);
+      return sortSets(mapper, value, sortsScalaSets);
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }
   }
 
-  private static byte[] sortSets(ObjectMapper mapper, Object value) throws IOException {
+  private static byte[] sortSets(ObjectMapper mapper, Object value, boolean sortsScalaSets) throws IOException {
     Deque<JsonPointer> innerSetsFirst = new ArrayDeque<>();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     try (JsonGenerator noting =
@@ -140,8 +145,21 @@ public final class SortedJson {
           @Override
           public void writeStartArray(Object elements, int size) throws IOException {
             super.writeStartArray(elements, size);
-            if (elements instanceof Set)
-              innerSetsFirst.push(getOutputContext().getParent().pathAsPointer());
+            if (elements instanceof Set || isScalaSet(elements)) noteSet();
+          }
+
+          @Override
+          public void writeStartArray(Object elements) throws IOException {
+            super.writeStartArray(elements);
+            if (isScalaSet(elements)) noteSet();
+          }
+
+          private boolean isScalaSet(Object elements) {
+            return sortsScalaSets && elements != null && ScalaCollections.isSet(elements.getClass());
+          }
+
+          private void noteSet() {
+            innerSetsFirst.push(getOutputContext().getParent().pathAsPointer());
           }
         }) {
       mapper.writeValue(noting, value);

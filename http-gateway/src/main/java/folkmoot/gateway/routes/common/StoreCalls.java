@@ -38,16 +38,10 @@ public record StoreCalls(
         request,
         write,
         options(request, asked.timeout())
-            .withKey(marked(key, request, asked.timeout()))
+            .withKey(Idempotency.withTimes(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty()));
   }
 
-  /** Adds the times of the request to its key, and who has chosen that. */
-  private Optional<IdempotencyKey> marked(
-      Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {
-    Optional<IdempotencyKey> timed = Idempotency.withTimes(key, request, timeout);
-    return Idempotency.isOfCaller(request) ? timed.map(IdempotencyKey::chosenByCaller) : timed;
-  }
 
   /** Gives half of the time to the scans, and half to the writes. */
   public CompletionStage<RangeDeletion.Result> deleteRange(
@@ -62,7 +56,7 @@ public record StoreCalls(
     RequestOptions options =
         options(request, asked.timeout())
             .withTimeout(left(request, asked.timeout()).dividedBy(2))
-            .withKey(marked(key, request, asked.timeout()))
+            .withKey(Idempotency.withTimes(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty());
     new RangeDeletion(store, concern, options, result::complete)
         .start(request.keyspace().orElseThrow(), prefix, bounds);

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
@@ -19,7 +20,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * Holds a request about a feed, a pause or a pin, and turns the callback that ends it into its
- * response. Each is safe to repeat, so an idempotency key is not stored.
+ * response. None stores an idempotency key. The attempts of one call are safe to repeat, but the key of a caller is refused: a second reset of a feed would skip further events.
  */
 final class ControlRequest extends RouteRequest {
   private static final int BODY_BYTES = 4096;
@@ -31,6 +32,11 @@ final class ControlRequest extends RouteRequest {
 
   ControlRequest(RouteDependencies shared, RequestInfo info) throws BadRequest {
     super(shared, info, new ServiceQuery(info.target().parameters()));
+    if (info.writes() && Idempotency.isOfCaller(info))
+      throw BadRequest.bad(
+              "Idempotency-Key is not remembered here: send the request without it, and read the state before you repeat it",
+              "not_offered")
+          .ofIdempotencyKey();
     this.keyspace = info.keyspace().orElseThrow();
     this.options = super.options();
   }
