@@ -1781,6 +1781,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/bodyDigest" }
         - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/LockRequest" } } } }
       responses:
@@ -1850,6 +1851,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/bodyDigest" }
         - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/NewEvents" } } } }
       responses:
@@ -1978,6 +1980,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/bodyDigest" }
         - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/NewEvents" } } } }
       responses:
@@ -2074,6 +2077,7 @@ paths:
       - { $ref: "#/components/parameters/timeout" }
       - { $ref: "#/components/parameters/forward" }
       - { $ref: "#/components/parameters/idempotencyKey" }
+      - { $ref: "#/components/parameters/bodyDigest" }
       - { $ref: "#/components/parameters/attemptAge" }
       - { $ref: "#/components/parameters/callStamp" }
       - { $ref: "#/components/parameters/ifMatch" }
@@ -2586,6 +2590,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/bodyDigest" }
         - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/SagaDefinition" } } } }
       responses:
