@@ -35,7 +35,7 @@ class ServicesSimulationTest {
             "saga_completed",
             "saga_compensated",
             "saga_stuck",
-"cancelled_too_late",
+            "cancelled_too_late",
             "lock_acquired",
             "write_fenced",
             "append",
