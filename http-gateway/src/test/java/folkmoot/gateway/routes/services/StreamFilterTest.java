@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.stream.Slices;
-import folkmoot.protocol.stream.StreamEvent;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,10 +19,11 @@ class StreamFilterTest {
       })
   void whatComesBeforeATagDoesNotHideIt(String data) {
     byte[] json = data.replace('\'', '"').getBytes(UTF_8);
-    StreamEvent event = new StreamEvent("a", 1, 1, 0, "t", json, "", new byte[0]);
-    assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("red"), false).wants(event))
-        .isTrue();
-    assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("blue"), false).wants(event))
-        .isFalse();
+    for (byte[] tags : List.of(json, StreamFilter.tagsOf(json))) {
+      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("red"), false).wantsTags(tags))
+          .isTrue();
+      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("blue"), false).wantsTags(tags))
+          .isFalse();
+    }
   }
 }
