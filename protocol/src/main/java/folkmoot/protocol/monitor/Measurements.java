@@ -88,7 +88,7 @@ final class Measurements {
       case ENTITY_DROPPED ->
           incidents(
               type,
-              "Messages, timers or answers of entities were dropped or misdirected: ",
+              "Messages, timers or answers of entities were dropped: ",
               "No entity has dropped anything in the last ten minutes.");
       case ENTITY_MIGRATION ->
           incidents(

@@ -31,6 +31,7 @@ import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
@@ -264,6 +265,11 @@ public record ImportRoute(PartitionRequest request) {
     Object content =
         Stored.read(() -> EntityKeys.check(key, value))
             .orElseThrow(() -> invalid("a record is none of a keyspace of entities"));
+    if (!request.shared().behind().keyspaces().has(KeyKind.of(key).orElseThrow().format()))
+      throw new BadRequest(
+          409,
+          "The record needs format 21: upgrade all nodes, and remove MAX_FORMAT",
+          "not_all_updated");
     if (new Ancestry(request.keyspace()).wasSplit()
         && !EntityKeys.fits(key, value, request.keyspace(), request.group().id()))
       throw invalid("an entity belongs to another partition, since the keyspace was split");

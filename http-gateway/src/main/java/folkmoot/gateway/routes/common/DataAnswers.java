@@ -418,7 +418,10 @@ public final class DataAnswers {
   private HttpResponse busy(
       RequestInfo request, String limit, long retryAfterSeconds, Optional<String> share) {
     String where = share.map(name -> " in the heap share " + name).orElse("");
-    JsonWriter body = Responses.error("Limit reached: " + limit.replace('_', ' ') + where, limit);
+    JsonWriter body =
+        limit.equals(EntityRefusals.OVERFULL)
+            ? Responses.error(EntityRefusals.OVERFULL_TEXT, EntityRefusals.BUSY)
+            : Responses.error("Limit reached: " + limit.replace('_', ' ') + where, limit);
     share.ifPresent(name -> body.field("share", name));
     if (request.writes()) body.field("outcome", Responses.NOT_APPLIED);
     String seconds = Long.toString(Math.max(1, retryAfterSeconds));
