@@ -410,7 +410,7 @@ class ControlMutantsTest {
               }
             }),
         new Mutant(
-            SUBSCRIBED,
+            ControlScripts.LATE_ANSWER,
             "erasure",
             "a late answer is parked after an erasure",
             new ParkingRule() {

@@ -65,6 +65,7 @@ public final class ControlScripts {
   static final MutationTarget<AllRules> EXPIRY = target(1, 1, ControlScripts::expire);
   static final MutationTarget<AllRules> OLD_TOKENS = target(1, 1, ControlScripts::useOldTokens);
   static final MutationTarget<AllRules> ERASURE = target(1, 1, ControlScripts::erase);
+  static final MutationTarget<AllRules> LATE_ANSWER = target(1, 1, ControlScripts::answerLate);
 
   private final ScriptedEntities cluster;
   private final ScriptedControls controls;
@@ -327,6 +328,17 @@ public final class ControlScripts {
     Supplier<List<String>> gaps = judge.consume(KEPT.older, "report");
     cluster.judge();
     gaps.get().forEach(gap -> log.violated("%s", gap));
+  }
+
+  /** The question of "a" stays parked until "a" is erased and has no tombstone any more. */
+  private void answerLate() {
+    ask("a", Act.PESTER, 0);
+    run(1);
+    ask("a", Act.ERASE, 0);
+    cluster.skip(Duration.ofMinutes(11));
+    ask("0", Act.ERASE, 0);
+    run(7);
+    log.check(nodes.parked().isEmpty(), "erasure: an answer from before it is parked");
   }
 
   private void split() {
