@@ -283,6 +283,14 @@ class ServiceFeaturesTest {
             "/reserve", "/refuse {'kg':1,'id':7}", "/recall/7 {'id':7}", "/release {'id':7}");
   }
 
+  @Test
+  void aValueThatAResultLacksStopsTheActionAndTheCompensation() {
+    JsonNode saga = run(order("{'ids':[]}", "/labels/{id}"));
+    assertThat(saga.get("state").asText()).isEqualTo("stuck");
+    assertThat(saga.get("cause").asText()).contains("has no value");
+    assertThat(CALLS).containsExactly("/reserve");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -290,7 +298,7 @@ class ServiceFeaturesTest {
       value = {
         "{'ids':['..']}|'..'|cannot be a segment",
         "{'ids':['a/b']}|'a/b'|cannot be a segment",
-        "{'ids':[]}|null|has no value",
+        "{'ids':[null]}|null|cannot be a segment",
         "'no JSON'|null|is no JSON"
       })
   void anUnusableValueFailsTheActionBeforeItIsSent(String answer, String released, String cause) {

@@ -221,13 +221,13 @@ class ServiceRoutesTest {
     String id =
         create(saga("stuck", step(add("s"), NEVER), step(add("s"), NEVER), step(NEVER, NEVER)));
     String resolve = "POST /v1/sagas/" + id + "/resolve";
-    String done = "{'as':'done','note':'by hand'}";
+    String done = "{'as':'done','note':'by hand','step':'s#0'}";
     assertThat(awaited(id)).isEqualTo("stuck 1");
     assertThat(get("/v1/sagas?state=stuck").findValuesAsText("id")).containsExactly(id);
     Poll.until(
         "the alert", () -> get("/v1/runbooks/stuck-sagas").get("state").asText().equals("found"));
     for (int i = 0; i < 2; i++) {
-      send(200, resolve, done, KEY, "first");
+      send(200, resolve, done.replace("#0", "#1"), KEY, "first");
       assertThat(awaited(id)).isEqualTo("stuck 0");
     }
     send(200, resolve, "{'as':'retry','note':'again'}");

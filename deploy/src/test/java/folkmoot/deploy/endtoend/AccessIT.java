@@ -229,7 +229,7 @@ class AccessIT {
     assertThat(get(token, path + "?waitMs=30000")).contains("completed");
     expect(403, "admin:_services", "POST", "/v1/sagas", allowed, "Idempotency-Key", "s");
     expect(403, "admin:_services", "POST", path + "/cancel", "");
-    expect(403, "admin:_services", "POST", path + "/resolve", "{'as':'done','note':'n'}");
+    expect(403, "admin:_services", "POST", path + "/resolve", "{'as':'retry','note':'n'}");
     expect(409, token, "POST", path + "/cancel", "");
     expect(403, token, "GET", "/v1/keyspaces/_services/export", "");
     expect(403, token, "POST", "/v1/keyspaces/%5Fservices/import", "");
