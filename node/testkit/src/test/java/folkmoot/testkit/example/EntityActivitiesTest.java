@@ -251,7 +251,8 @@ class EntityActivitiesTest {
 
   @Test
   void anAskHasOnlyTheFirstOfItsReplyAndItsDeadline() {
-    try (EntityCluster cluster = EntityCluster.of(1).types(TYPE).start()) {
+    var type = TYPE.expect("entity_deleted");
+    try (EntityCluster cluster = EntityCluster.of(1).types(type).start()) {
       send(cluster, "ask", Duration.ofSeconds(2));
       cluster.run(Duration.ofSeconds(3));
       assertThat(answers(cluster)).isEqualTo("[SUCCEEDED  \"pong\"]");
@@ -259,7 +260,7 @@ class EntityActivitiesTest {
       send(cluster, "askAbsent", Duration.ofSeconds(2));
       send(cluster, "delete", MINUTE);
       cluster.run(Duration.ofSeconds(3));
-      cluster.upgrade("node-1", TYPE, ABSENT);
+      cluster.upgrade("node-1", type, ABSENT);
 
       assertThat(answers(cluster)).isEqualTo("[UNKNOWN the deadline has passed ]");
     }
