@@ -419,9 +419,16 @@ public final class DataAnswers {
       RequestInfo request, String limit, long retryAfterSeconds, Optional<String> share) {
     String where = share.map(name -> " in the heap share " + name).orElse("");
     JsonWriter body =
-        limit.equals(EntityRefusals.OVERFULL)
-            ? Responses.error(EntityRefusals.OVERFULL_TEXT, EntityRefusals.BUSY)
-            : Responses.error("Limit reached: " + limit.replace('_', ' ') + where, limit);
+        switch (limit) {
+          case EntityRefusals.OVERFULL ->
+              Responses.error(EntityRefusals.OVERFULL_TEXT, EntityRefusals.BUSY);
+          case Keyed.TOO_MANY ->
+              Responses.error(
+                  "The partition remembers too many idempotency keys of callers: wait until some have expired,"
+                      + " begin a key that serves only one call with moot~, or raise raft.idempotency-keys-of-callers",
+                  limit);
+          default -> Responses.error("Limit reached: " + limit.replace('_', ' ') + where, limit);
+        };
     share.ifPresent(name -> body.field("share", name));
     if (request.writes()) body.field("outcome", Responses.NOT_APPLIED);
     String seconds = Long.toString(Math.max(1, retryAfterSeconds));

@@ -263,7 +263,7 @@ public final class EntityRoute {
       RequestInfo request, ServiceQuery query, EntityId entity, String command, byte[] json)
       throws BadRequest {
     Optional<IdempotencyKey> given =
-        Idempotency.withStamp(Idempotency.of(request, "entities", command, json), request)
+        Idempotency.withStamp(Idempotency.ofBytes(request, "entities", command, json), request)
             .map(key -> Idempotency.isOfCaller(request) ? key.chosenByCaller() : key);
     long remember =
         query.number(
