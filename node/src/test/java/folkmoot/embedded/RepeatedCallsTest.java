@@ -292,7 +292,7 @@ class RepeatedCallsTest {
   /** The second cluster stands for a restore that has lost the order. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aLostOrderThatIsPlacedAgainChargesUnderTheSameKeyIfItsTypeAsks(boolean asks)
+  void aLostOrderThatIsPlacedAgainChargesUnderTheSameKey(boolean hasKeysFromCommands)
       throws InterruptedException {
     EntityType<Place, String, String> plain =
         EntityType.of(
@@ -305,7 +305,7 @@ class RepeatedCallsTest {
               context.run(CHARGE, place.item(), PATIENCE);
               return Effect.persist(place.item(), "");
             });
-    EntityType<Place, String, String> type = asks ? plain.keysFromCommands() : plain;
+    EntityType<Place, String, String> type = hasKeysFromCommands ? plain.keysFromCommands() : plain;
     BlockingQueue<String> charged = new LinkedBlockingQueue<>();
     Set<String> keys = new HashSet<>();
     for (String cluster : List.of("lost", "restored"))
@@ -325,6 +325,6 @@ class RepeatedCallsTest {
           keys.add(charged.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         }
       }
-    assertThat(keys).doesNotContainNull().hasSize(asks ? 2 : 4);
+    assertThat(keys).doesNotContainNull().hasSize(2);
   }
 }

@@ -1,11 +1,10 @@
 package folkmoot.client;
 
-import com.fasterxml.jackson.databind.util.RawValue;
-import java.util.function.Function;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Calls one stream of events. Its versions have no gaps, and usually begin at 1. */
@@ -102,7 +102,8 @@ public final class EventStream {
     Supplier<String> sorted = () -> body(EXPECTED, version, events, calls.values()::withSortedSets);
     return options.isEmpty()
         ? append(body, (alone, call) -> alone.ask(call, EventStream::versionIn))
-        : calls.ask(() -> options.addTo(events("POST", body.get()), sorted), EventStream::versionIn);
+        : calls.ask(
+            () -> options.addTo(events("POST", body.get()), sorted), EventStream::versionIn);
   }
 
   /** Appends in a bundle if it can, and else by {@code alone}. */
@@ -195,15 +196,16 @@ public final class EventStream {
     return body(field, version, events, calls.values()::write);
   }
 
-  private static String body(String field, Object version, List<NewEvent> events, Function<Object, String> json) {
+  private static String body(
+      String field, Object version, List<NewEvent> events, Function<Object, String> json) {
     return Values.plain(
         Map.of(
             field,
             version,
             "events",
             events.stream()
-                .map(
-                    event -> Map.of("type", event.type(), "data", new RawValue(json.apply(event.data()))))
+                .map(event ->
+                    Map.of("type", event.type(), "data", new RawValue(json.apply(event.data()))))
                 .toList()));
   }
 
@@ -299,7 +301,10 @@ public final class EventStream {
   /** Sets a key at this stream, and returns its version. */
   public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
     return calls.ask(
-        () -> options.addTo(ofKey("PUT", key, calls.values().write(value)), () -> calls.values().withSortedSets(value)),
+        () ->
+            options.addTo(
+                ofKey("PUT", key, calls.values().write(value)),
+                () -> calls.values().withSortedSets(value)),
         KeyspaceClient::version);
   }
 

@@ -127,7 +127,10 @@ public final class KeyspaceClient {
                 Bundle.Result::number,
                 (alone, item) ->
                     alone.ask(
-                        () -> options.addTo(ofKey("PUT", key, "", new String(item.value(), UTF_8)), () -> calls.values().withSortedSets(value)),
+                        () ->
+                            options.addTo(
+                                ofKey("PUT", key, "", new String(item.value(), UTF_8)),
+                                () -> calls.values().withSortedSets(value)),
                         KeyspaceClient::version)));
   }
 
@@ -201,7 +204,12 @@ public final class KeyspaceClient {
         () ->
             options
                 .addTo(
-                    Call.of("POST", path() + "/txn", txn.body(calls.values()::write), place(txn.anyKey())), () -> txn.body(calls.values()::withSortedSets))
+                    Call.of(
+                        "POST",
+                        path() + "/txn",
+                        txn.body(calls.values()::write),
+                        place(txn.anyKey())),
+                    () -> txn.body(calls.values()::withSortedSets))
                 .repeated(repeat),
         response -> new TxnResult(Fields.of(response.body()), calls.values()));
   }

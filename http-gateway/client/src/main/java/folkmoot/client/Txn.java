@@ -115,7 +115,11 @@ public final class Txn {
         new Part(
             key,
             json ->
-                Map.of("op", is.name().toLowerCase(Locale.ROOT), "value", new RawValue(json.apply(value)))));
+                Map.of(
+                    "op",
+                    is.name().toLowerCase(Locale.ROOT),
+                    "value",
+                    new RawValue(json.apply(value)))));
   }
 
   public static Step get(String key) {
@@ -128,7 +132,9 @@ public final class Txn {
 
   public static Step put(String key, Object value, Duration ttl) {
     return new Step(
-        "put", new Part(key, json -> Map.of("value", new RawValue(json.apply(value)), "ttl", ttl.toMillis())));
+        "put",
+        new Part(
+            key, json -> Map.of("value", new RawValue(json.apply(value)), "ttl", ttl.toMillis())));
   }
 
   public static Step delete(String key) {

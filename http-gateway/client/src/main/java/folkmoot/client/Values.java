@@ -1,6 +1,5 @@
 package folkmoot.client;
 
-import folkmoot.entity.json.SortedJson;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import folkmoot.client.transport.Bundle;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.entity.json.Losses;
+import folkmoot.entity.json.SortedJson;
 import folkmoot.entity.json.ValueJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -137,7 +137,8 @@ public final class SortedJson {
     }
   }
 
-  private static byte[] sortSets(ObjectMapper mapper, Object value, boolean sortsScalaSets) throws IOException {
+  private static byte[] sortSets(ObjectMapper mapper, Object value, boolean sortsScalaSets)
+      throws IOException {
     Deque<JsonPointer> innerSetsFirst = new ArrayDeque<>();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     try (JsonGenerator noting =
@@ -155,7 +156,9 @@ public final class SortedJson {
           }
 
           private boolean isScalaSet(Object elements) {
-            return sortsScalaSets && elements != null && ScalaCollections.isSet(elements.getClass());
+            return sortsScalaSets
+                && elements != null
+                && ScalaCollections.isSet(elements.getClass());
           }
 
           private void noteSet() {

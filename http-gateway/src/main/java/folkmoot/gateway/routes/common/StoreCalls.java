@@ -42,7 +42,6 @@ public record StoreCalls(
             .withDefaultConcern(asked.concern().isEmpty()));
   }
 
-
   /** Gives half of the time to the scans, and half to the writes. */
   public CompletionStage<RangeDeletion.Result> deleteRange(
       RequestInfo request,

@@ -1,11 +1,11 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
@@ -20,7 +20,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * Holds a request about a feed, a pause or a pin, and turns the callback that ends it into its
- * response. None stores an idempotency key. The attempts of one call are safe to repeat, but the key of a caller is refused: a second reset of a feed would skip further events.
+ * response. None stores an idempotency key. The attempts of one call are safe to repeat, but the
+ * key of a caller is refused: a second reset of a feed would skip further events.
  */
 final class ControlRequest extends RouteRequest {
   private static final int BODY_BYTES = 4096;
