@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -36,6 +37,11 @@ final class OwnOutput extends BeanDeserializerModifier {
       if (read != null && !(read instanceof SetterlessProperty)) continue;
       builder.removeProperty(written.getFullName());
       builder.addIgnorable(written.getName());
+      // The module for Kotlin writes isEmpty under that name, and not as empty.
+      String getter = written.hasGetter() ? written.getGetter().getName() : "";
+      if (getter.startsWith("is")
+          && SealedTypes.isOfKotlin(bean.getBeanClass())
+          && !builder.hasProperty(PropertyName.construct(getter))) builder.addIgnorable(getter);
     }
     return builder;
   }
