@@ -88,7 +88,7 @@ final class Measurements {
       case ENTITY_DROPPED ->
           incidents(
               type,
-              "Messages, timers or answers of entities were dropped or misdirected: ",
+              "Messages, timers or answers of entities were dropped: ",
               "No entity has dropped anything in the last ten minutes.");
       case ENTITY_MIGRATION ->
           incidents(
@@ -116,7 +116,7 @@ final class Measurements {
           ofEntities(
               NodeReport.Entities::unindexed,
               "No index of entities has failed.",
-              "An index cannot be finished, or is out of date: ");
+              "An index cannot be finished: ");
       case ENTITY_PAUSED ->
           ofEntities(
               entities -> entities.paused().map(Measurements::texts),

@@ -21,7 +21,6 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.Warning;
 import folkmoot.gateway.routes.data.ErasedHistory;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.TextRule;
@@ -183,13 +182,6 @@ public final class EntityRoute {
     return new WatchRoute.Shown(kind, data.field("type", kind));
   }
 
-  /** An empty list may be that of a misspelt type. */
-  static HttpResponse warnedIfUnknown(RouteDependencies shared, String type, HttpResponse empty) {
-    return shared.behind().entityTypes().get().containsKey(type)
-        ? empty
-        : Warning.add(empty, "No node that answers has the type " + type);
-  }
-
   static String type(String type) throws BadRequest {
     Optional<String> fault = TYPE.fault(type);
     if (fault.isPresent())
@@ -271,7 +263,8 @@ public final class EntityRoute {
       RequestInfo request, ServiceQuery query, EntityId entity, String command, byte[] json)
       throws BadRequest {
     Optional<IdempotencyKey> given =
-        Idempotency.withStamp(Idempotency.of(request, "entities", command, json), request);
+        Idempotency.withStamp(Idempotency.of(request, "entities", command, json), request)
+            .map(key -> Idempotency.isOfCaller(request) ? key.chosenByCaller() : key);
     long remember =
         query.number(
             "remember",
