@@ -48,7 +48,7 @@ for (let number = 0; number < Number(count); number++) {
   const backs = [
     (await store.get(key)).json,
     (await store.call('GET', '/v1/keyspaces/default/keys', undefined, { prefix: key })).json.items[0],
-    (await store.call('POST', '/v1/keyspaces/default/txn', transaction)).json.results[0],
+    (await store.call('POST', '/v1/keyspaces/default/txn', transaction)).json.results[0].get,
   ];
   for await (const event of store.watch(key, '0')) {
     if (event.type !== 'put') continue;

@@ -41,7 +41,7 @@ with Folkmoot([url], timeout=120) as store:
         backs = [
             store.get(key).json,
             store.call("GET", "/v1/keyspaces/default/keys", query={"prefix": key}).json["items"][0],
-            store.call("POST", "/v1/keyspaces/default/txn", transaction).json["results"][0],
+            store.call("POST", "/v1/keyspaces/default/txn", transaction).json["results"][0]["get"],
             next(event for event in store.watch(key, "0") if event.type == "put").json,
         ]
         for back in backs:

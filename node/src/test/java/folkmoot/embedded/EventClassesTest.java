@@ -1,11 +1,22 @@
 package folkmoot.embedded;
 
 import static folkmoot.embedded.Nodes.within;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
+import folkmoot.gateway.json.BackupLine;
 import folkmoot.node.Poll;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.entity.CodeVersion;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EventKeys;
+import folkmoot.protocol.entity.StoredEvent;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -52,6 +63,26 @@ class EventClassesTest {
         assertThat(events.findValuesAsText("class")).hasSize(format - 20);
         assertThat(Collector.all(order.events(0)).getFirst().as(Paid.class))
             .isEqualTo(new Paid(20));
+        assertThat(importEventWithClass(node)).isEqualTo(format == 20 ? 409 : 200);
       }
+  }
+
+  private static int importEventWithClass(EmbeddedNode node) {
+    within(node.client().ensureKeyspace("copy", Map.of("content", "entities", "partitions", 1)));
+    byte[] event =
+        new StoredEvent(
+                StoredEvent.Kind.EMITTED,
+                new Digest(0, 1),
+                CodeVersion.of(1),
+                "Paid",
+                "{}".getBytes(UTF_8),
+                Paid.class.getName())
+            .encode();
+    String key = StreamKeys.event(EventKeys.stream(new EntityId("order", "b")), 1);
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    BackupLine.write(
+        new BackupRecord(key, StreamEvent.stored(1, 0, StreamEvent.proposed("", event))), line);
+    return Nodes.send(node, "POST", "/v1/keyspaces/copy/import?partition=0", line.toString(UTF_8))
+        .statusCode();
   }
 }

@@ -26,7 +26,6 @@ public enum AlertType {
   ENTITY_HOST_STUCK(0, "", Runbook.ENTITIES),
   ENTITY_PARKED(0, "", Runbook.ENTITIES),
   ENTITY_DROPPED(0, "", Runbook.ENTITIES),
-  ENTITY_MIGRATION(0, "", Runbook.ENTITIES),
   ENTITY_WAITING(0, "", Runbook.ENTITIES),
   ENTITY_INDEX_FAILED(0, "", Runbook.ENTITIES),
   ENTITY_PAUSED(0, "", Runbook.ENTITIES),

@@ -393,13 +393,6 @@ final class Diagnosis {
         "The log of the host names each entity: make up for what it has missed. Declare a harmless reason with expect().");
   }
 
-  RunbookStep migrations() {
-    return ofAlert(
-        "migrations",
-        AlertType.ENTITY_MIGRATION,
-        "Pin the earlier version or correct the migration, and repair the states that the log of the host names. With strict(), a type refuses such states.");
-  }
-
   RunbookStep idempotencyKeys() {
     return ofAlert(
         "idempotency keys",

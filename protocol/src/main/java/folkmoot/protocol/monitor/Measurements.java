@@ -90,11 +90,6 @@ final class Measurements {
               type,
               "Messages, timers or answers of entities were dropped: ",
               "No entity has dropped anything in the last ten minutes.");
-      case ENTITY_MIGRATION ->
-          incidents(
-              type,
-              "States of entities may have been migrated wrongly: ",
-              "No migration was in doubt in the last ten minutes.");
       case LESS_GUARDED -> lessGuarded();
       case CRDT_MEMORY -> crdtMemory();
       case REPLICATION_LAG -> lag();

@@ -96,8 +96,7 @@ public enum Runbook {
               check.pausedEntities(),
               check.laggingConsumers(),
               check.stuckActivities(),
-              check.droppedCommands(),
-              check.migrations());
+              check.droppedCommands());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace(), check.idempotencyKeys());
       case ACCESS -> List.of(check.protection());
       case ARCHIVE -> List.of(check.archive(), check.rejections(), check.diskSpace());

@@ -33,6 +33,7 @@ import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEvent;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
@@ -265,7 +266,9 @@ public record ImportRoute(PartitionRequest request) {
     Object content =
         Stored.read(() -> EntityKeys.check(key, value))
             .orElseThrow(() -> invalid("a record is none of a keyspace of entities"));
-    if (!request.shared().behind().keyspaces().has(KeyKind.of(key).orElseThrow().format()))
+    boolean namesClass = content instanceof StoredEvent event && !event.className().isEmpty();
+    Format needed = namesClass ? Format.SAFE_DEFAULTS : KeyKind.of(key).orElseThrow().format();
+    if (!request.shared().behind().keyspaces().has(needed))
       throw new BadRequest(
           409,
           "The record needs format 21: upgrade all nodes, and remove MAX_FORMAT",
