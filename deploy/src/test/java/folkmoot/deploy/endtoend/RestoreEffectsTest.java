@@ -299,7 +299,8 @@ class RestoreEffectsTest {
     try (EmbeddedNode node = start("node", CENTS)) {
       Shell old = moot(node, 0, "entity", "get", "shop", "customer", "ann");
       assertThat(old.out().strip()).isEqualTo("5");
-      assertThat(moot(node, 2, "entity set shop customer bob 5 --if-version 0".split(" ", -1)).err())
+      assertThat(
+              moot(node, 2, "entity set shop customer bob 5 --if-version 0".split(" ", -1)).err())
           .contains("--state-version");
       node.client().keyspace("shop").entity(CENTS, "ann").ask(new Bill(1)).join();
 
