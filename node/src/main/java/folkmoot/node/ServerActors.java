@@ -28,7 +28,6 @@ import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
-import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.DowningRule;
@@ -36,7 +35,6 @@ import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.membership.Successions;
-import folkmoot.protocol.monitor.AlertType;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.Thresholds;
 import folkmoot.protocol.raft.Voter;
@@ -230,13 +228,6 @@ final class ServerActors implements NodeActors.Guardian {
   }
 
   private ActorRef<Monitor.Command> startMonitor(Thresholds thresholds) {
-    environment
-        .data()
-        .stores()
-        .onKeyDroppedEarly(group -> {
-          String keyspace = Keyspace.nameOf(group);
-          node.incidents.add(AlertType.IDEMPOTENCY_SHORT, keyspace, keyspace);
-        });
     return spawn(
         Monitor.create(
             new Monitor.Dependencies(

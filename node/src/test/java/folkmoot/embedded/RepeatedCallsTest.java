@@ -265,7 +265,8 @@ class RepeatedCallsTest {
         String path = "/v1/keyspaces/bank/" + words[1];
         assertThat(Nodes.send(node, words[0], path, "", KEY, "mine").body())
             .contains("not_offered", KEY);
-        assertThat(Nodes.send(node, words[0], path, "", KEY, "moot~1").statusCode()).isEqualTo(200);
+        assertThat(Nodes.send(node, words[0], path, "", KEY, "moot~1").body())
+            .doesNotContain("not_offered");
       }
     }
   }

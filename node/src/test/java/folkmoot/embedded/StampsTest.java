@@ -215,14 +215,14 @@ class StampsTest {
   @Test
   void aCallThatHasGotTheStoredAnswerIsNotAppliedLater() throws IOException {
     KeyspaceClient local = create("again");
-    WriteOptions key = WriteOptions.idempotencyKey("order-1");
+    WriteOptions key = WriteOptions.idempotencyKey("moot~order-1");
     within(local.put("x", 10, key));
     try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
         FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
       within(client.keyspace("again").put("x", 10, key));
       // Only the first key is dropped. The stamps of the others would keep the attempt out.
       for (String other : List.of("x", "y", "z"))
-        within(local.put(other, 20, WriteOptions.idempotencyKey(other)));
+        within(local.put(other, 20, WriteOptions.idempotencyKey("moot~" + other)));
       assertThat(proxy.deliver()).singleElement().asString().contains("stamp_too_old");
     }
     assertThat(count(local, "x")).isEqualTo(20);

@@ -58,7 +58,7 @@ final class StampedWrites {
 
   private static Map<String, String> newCall() {
     String stamp = Long.toString(System.currentTimeMillis() * 1000);
-    return Map.of("Idempotency-Key", UUID.randomUUID().toString(), "X-Call-Stamp", stamp);
+    return Map.of("Idempotency-Key", "moot~" + UUID.randomUUID(), "X-Call-Stamp", stamp);
   }
 
   /** A call is repeated only where a client would do so, as during an election. */
@@ -84,7 +84,7 @@ final class StampedWrites {
 
   private static void useOtherKeys(int port) {
     String line =
-        "{'id':%d,'method':'PUT','path':'%s','headers':{'Idempotency-Key':'%s'},'body':'1'}"
+        "{'id':%d,'method':'PUT','path':'%s','headers':{'Idempotency-Key':'moot~%s'},'body':'1'}"
             .replace('\'', '"');
     String lines =
         IntStream.range(0, LINES_OF_A_REQUEST)

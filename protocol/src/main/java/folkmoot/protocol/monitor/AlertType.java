@@ -18,7 +18,6 @@ public enum AlertType {
   MOVE_STALLED(0, "", Runbook.REPLICATION_LAG),
   ARCHIVE_LAG(0, "", Runbook.ARCHIVE),
   CLOCK_SKEW(0, "", Runbook.CONSISTENCY),
-  IDEMPOTENCY_SHORT(0, "", Runbook.CAPACITY),
   LESS_GUARDED(0, "", Runbook.ACCESS),
   CRDT_MEMORY(0, "", Runbook.CAPACITY),
   HOLD_STUCK(0, "ms", Runbook.CONTENTION),

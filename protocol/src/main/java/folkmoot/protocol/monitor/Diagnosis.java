@@ -393,13 +393,6 @@ final class Diagnosis {
         "The log of the host names each entity: make up for what it has missed. Declare a harmless reason with expect().");
   }
 
-  RunbookStep idempotencyKeys() {
-    return ofAlert(
-        "idempotency keys",
-        AlertType.IDEMPOTENCY_SHORT,
-        "Raise folkmoot.raft.idempotency-keys, or split the keyspace. If a client makes a key for each call and never repeats it later, let that key begin with moot~.");
-  }
-
   RunbookStep clocks() {
     return ofAlert(
         "clocks",

@@ -80,11 +80,6 @@ final class Measurements {
       case CLOCK_SKEW ->
           counted(
               SickNodes.wrongClocks(reports), "Clocks differ: ", "No clock is known to be wrong.");
-      case IDEMPOTENCY_SHORT ->
-          incidents(
-              type,
-              "Idempotency keys of callers were dropped before their time, so a repetition may be applied again in: ",
-              "No idempotency key of a caller was dropped early in the last ten minutes.");
       case ENTITY_DROPPED ->
           incidents(
               type,

@@ -97,7 +97,7 @@ public enum Runbook {
               check.laggingConsumers(),
               check.stuckActivities(),
               check.droppedCommands());
-      case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace(), check.idempotencyKeys());
+      case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
       case ACCESS -> List.of(check.protection());
       case ARCHIVE -> List.of(check.archive(), check.rejections(), check.diskSpace());
     };

@@ -23,7 +23,6 @@ public record Thresholds(
           ENTITY_HOST_STUCK,
           ENTITY_PARKED,
           ENTITY_DROPPED,
-          IDEMPOTENCY_SHORT,
           CLOCK_SKEW,
           ENTITY_WAITING,
           ENTITY_INDEX_FAILED,

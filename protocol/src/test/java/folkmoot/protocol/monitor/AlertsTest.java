@@ -80,7 +80,7 @@ class AlertsTest {
       case ACTIVITY_STUCK ->
           cluster.node(3).entities =
               troubled(Optional.empty(), Optional.empty(), Optional.of(List.of("pay")));
-      case ENTITY_DROPPED, IDEMPOTENCY_SHORT ->
+      case ENTITY_DROPPED ->
           cluster.node(3).incidents =
               List.of(new NodeReport.Incident(type.label(), "stock", "item in stock (sold)"));
       case CLOCK_SKEW ->

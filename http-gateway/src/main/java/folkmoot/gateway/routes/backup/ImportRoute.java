@@ -86,7 +86,8 @@ public record ImportRoute(PartitionRequest request) {
         request.submit(
             write(records, now, isBulk),
             Idempotency.withStamp(
-                Idempotency.of(request.info(), "import", "", body), request.info()),
+                    Idempotency.ofBytes(request.info(), "import", "", body), request.info())
+                .map(key -> Idempotency.marked(key, request.info())),
             request.left()),
         answer -> {
           ClientReply reply = PartitionRequest.reply(answer);

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -78,7 +77,6 @@ public final class RocksStores implements AutoCloseable {
   }
 
   private final IdempotencyRoom idempotencyRoom;
-  private volatile Consumer<String> onKeyDroppedEarly = group -> {};
   private final RocksDB database;
   private final RocksFamilies families;
   private final Reclaimer reclaimer;
@@ -276,15 +274,6 @@ public final class RocksStores implements AutoCloseable {
   /** Returns how many bytes the {@link WriteBuffer} of one group may keep. */
   int bufferShare() {
     return BUFFERED_BYTES / Math.max(1, openStores);
-  }
-
-  /** Tells the listener the group whenever a partition has to drop a caller's key early. */
-  public void onKeyDroppedEarly(Consumer<String> listener) {
-    onKeyDroppedEarly = listener;
-  }
-
-  Consumer<String> onKeyDroppedEarly() {
-    return onKeyDroppedEarly;
   }
 
   IdempotencyRoom idempotencyRoom() {
