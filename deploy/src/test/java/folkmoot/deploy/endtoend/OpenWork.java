@@ -96,11 +96,13 @@ final class OpenWork {
     awaitPut(portOf(primary), "committed");
     // The third is the primary of the next view, so a view change commits nothing before the stop.
     List<Integer> backups = Stream.of(2, 1, 0).map(later -> (primary + later) % 4 + 1).toList();
-    if (format >= Since.ENTITIES)
-      createOn("post", "\"content\":\"entities\",", backups.get(0), backups.get(2));
+    String post =
+        format >= Since.ENTITIES
+            ? createOn("post", "\"content\":\"entities\",", backups.get(0), backups.get(2))
+            : "";
     if (format >= Since.ACROSS_PARTITIONS) interruptTransaction(primary, backups);
     else fault(primary, cut(backups.get(0), backups.get(1)));
-    if (format >= Since.ENTITIES) copyWithoutTrim(primary, backups.get(0), backups.get(2));
+    if (format >= Since.ENTITIES) copyWithoutTrim(post, primary, backups.get(0), backups.get(2));
     fault(primary, "\"kind\":\"partition\",\"groups\":[[\"n%d\"]]".formatted(backups.get(2)));
     // Two members prepare this, and a commit would need three.
     Http.put(portOf(primary), KEYSPACES + "/pending/keys/prepared?timeout=1200", "1");
@@ -109,43 +111,43 @@ final class OpenWork {
 
   /** The second partition does not hear that the transaction is committed. */
   private void interruptTransaction(int third, List<Integer> nodes) {
-    createOn("pair", "", nodes.get(0), nodes.get(1));
-    int home = numberOf(groupsOf("pair").at("/0/members/0"));
-    int other = numberOf(groupsOf("pair").at("/1/members/0"));
+    String pair = createOn("pair", "", nodes.get(0), nodes.get(1));
+    int home = numberOf(groupsOf(pair).at("/0/members/0"));
+    int other = numberOf(groupsOf(pair).at("/1/members/0"));
     List<String> keys = List.of(nameIn(0, ""), nameIn(1, ""));
     fault(third, delay(home, other, 1500));
     post(
         portOf(home),
-        KEYSPACES + "/pair/txn",
+        KEYSPACES + "/" + pair + "/txn",
         "{\"then\":[{\"increment\":{\"key\":\"%s\"}},{\"increment\":{\"key\":\"%s\"}}]}"
             .formatted(keys.get(0), keys.get(1)));
     fault(third, cut(home, other));
     for (String key : keys)
-      endings.add(request("GET %s/pair/keys/%s?consistency=strong until", KEYSPACES, key));
+      endings.add(request("GET %s/%s/keys/%s?consistency=strong until", KEYSPACES, pair, key));
   }
 
   /** The source does not hear in time that the target has taken the copy of its message. */
-  private void copyWithoutTrim(int third, int source, int target) {
-    int from = numberOf(groupsOf("post").at("/0/members/0")) == source ? 0 : 1;
-    String tallies = KEYSPACES + "/post/entities/tally/";
+  private void copyWithoutTrim(String keyspace, int third, int source, int target) {
+    int from = numberOf(groupsOf(keyspace).at("/0/members/0")) == source ? 0 : 1;
+    String tallies = KEYSPACES + "/" + keyspace + "/entities/tally/";
     String sender = tallies + nameIn(from, "tally|");
     String receiver = nameIn(1 - from, "tally|");
     post(portOf(source), sender + "/Add", "{\"amount\":1}");
     post(portOf(target), tallies + receiver + "/Add", "{\"amount\":10}");
-    fault(third, delay(target, source, 1500));
+    fault(third, delay(target, source, 700));
     String send = "{\"to\":\"%s\",\"amount\":%d}";
     post(portOf(source), sender + "/Send", send.formatted(receiver, 5));
-    Poll.until("the copy", () -> hasCopy(target));
+    Poll.until("the copy", () -> hasCopy(keyspace, target));
     // This message follows in the same outbox, so it arrives after any second copy of the first.
     endings.add(request("POST %s/Send %s", sender, send.formatted(receiver, 100)));
     endings.add(request("GET %s%s until \"state\":115", tallies, receiver));
   }
 
   /** No request shows the copy before the source has heard of it, but the log does. */
-  private boolean hasCopy(int node) throws IOException {
+  private boolean hasCopy(String keyspace, int node) throws IOException {
     SalvagedLogs logs = LogTails.logsIn(folder.resolve("node-" + node), _ -> 0);
     return logs.storages().stream()
-        .filter(storage -> storage.startsWith("post."))
+        .filter(storage -> storage.startsWith(keyspace + "."))
         .flatMap(storage -> logs.unapplied(storage).stream())
         .anyMatch(
             entry -> new String(entry.command(), ISO_8859_1).contains(EntityKeys.inbox("tally")));
@@ -160,13 +162,20 @@ final class OpenWork {
         .orElseThrow();
   }
 
-  private static void createOn(String keyspace, String moreFields, int one, int other) {
-    create(
-        "{\"name\":\"%s\",%s\"partitions\":2,\"replicas\":1,\"members\":[\"node-%d\",\"node-%d\"]}"
-            .formatted(keyspace, moreFields, one, other));
-    JsonNode groups = groupsOf(keyspace);
-    if (groups.at("/0/members").equals(groups.at("/1/members")))
-      throw new IllegalStateException("one node has both partitions of " + keyspace);
+  /**
+   * Creates a keyspace with one partition on each of two nodes, and returns its name. Releases
+   * before 1.0.0 place partitions on a ring, so several names may be needed.
+   */
+  private static String createOn(String prefix, String moreFields, int one, int other) {
+    for (int attempt = 1; attempt <= 10; attempt++) {
+      String keyspace = prefix + "-" + attempt;
+      create(
+          "{\"name\":\"%s\",%s\"partitions\":2,\"replicas\":1,\"members\":[\"node-%d\",\"node-%d\"]}"
+              .formatted(keyspace, moreFields, one, other));
+      JsonNode groups = groupsOf(keyspace);
+      if (!groups.at("/0/members").equals(groups.at("/1/members"))) return keyspace;
+    }
+    throw new IllegalStateException("one node always gets both partitions of " + prefix);
   }
 
   private static void create(String settings) {

@@ -33,9 +33,6 @@ final class RecordedCluster implements AutoCloseable {
   private final EchoingParticipant participant = new EchoingParticipant();
   private final SortedMap<Integer, NodeWithRules> running = new TreeMap<>();
 
-  /** The nodes have this setting if the recorded ones had it. */
-  private boolean injectsFaults;
-
   /** Its folders are {@code node-1} and so on, and may be missing. */
   RecordedCluster(Path folder, int count) throws IOException {
     this.folder = folder;
@@ -48,12 +45,7 @@ final class RecordedCluster implements AutoCloseable {
   static RecordedCluster of(Path file, Recording recording, Path folder) throws IOException {
     for (int number = 1; number <= recording.nodes(); number++)
       Recording.unpack(file, "node-" + number, folder);
-    RecordedCluster cluster = new RecordedCluster(folder, recording.nodes());
-    cluster.injectsFaults =
-        recording.later().stream()
-            .anyMatch(each ->
-                each.request().target().equals("/v1/faults") && each.answer().status() == 200);
-    return cluster;
+    return new RecordedCluster(folder, recording.nodes());
   }
 
   List<Integer> all() {
@@ -73,7 +65,6 @@ final class RecordedCluster implements AutoCloseable {
     for (int number : numbers) {
       Map<String, String> settings = Recording.settings(folder, firstPort, count, number);
       settings.putAll(participant.settings());
-      settings.put("folkmoot.faults.enabled", Boolean.toString(injectsFaults));
       settings.put("folkmoot.placement.balance-after", "off");
       settings.put("folkmoot.raft.slow-disk-timeout", "10m");
       Config config =

@@ -121,6 +121,7 @@ record Recording(
     settings.put("folkmoot.peers", peers);
     settings.put("folkmoot.data-dir", folder.resolve("node-" + number).toString());
     settings.put("folkmoot.plugins-dir", folder.resolve("plugins").toString());
+    settings.put("folkmoot.faults.enabled", "true");
     settings.put("folkmoot.journal.segment-bytes", "1MiB");
     settings.put("folkmoot.crdt.value-bytes", "1KiB");
     // Leaders stay on a busy machine, requests wait for them, and idle groups cost little.

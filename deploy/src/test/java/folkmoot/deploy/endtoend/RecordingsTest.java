@@ -48,13 +48,6 @@ class RecordingsTest {
     return recordings().stream().filter(file -> !file.equals(Recording.fileOf("cd9640c"))).toList();
   }
 
-  /** A release gets its hashes and its open work when it is recorded again. */
-  static List<Path> recordingsWithHashes() throws IOException {
-    List<Path> files = new ArrayList<>();
-    for (Path file : recordings()) if (!Recording.read(file).states().isEmpty()) files.add(file);
-    return files;
-  }
-
   @Test
   void everyReleaseHasASmallRecording() throws IOException {
     List<Path> needed =
@@ -111,7 +104,7 @@ class RecordingsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("recordingsWithHashes")
+  @MethodSource("recordings")
   void theLogsLeadToTheStatesThatTheReleaseHasMadeOfThem(Path file) throws IOException {
     Recording recording = Recording.read(file);
     Set<String> openWork = new TreeSet<>();

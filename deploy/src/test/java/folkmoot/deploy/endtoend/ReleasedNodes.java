@@ -99,7 +99,6 @@ final class ReleasedNodes {
     if (processes.isEmpty()) command.add("-XX:+AutoCreateSharedArchive");
     command.add("-Djava.library.path=" + distribution.resolve("lib/native"));
     command.add("-Dfolkmoot.raft.disk-patience=60s");
-    command.add("-Dfolkmoot.faults.enabled=true");
     settings.putAll(moreSettings);
     settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
     command.addAll(List.of("-cp", distribution + "/lib/*"));
