@@ -85,9 +85,11 @@ final class OpenWork {
   void interrupt(EchoingParticipant participant) {
     if (format < Since.PBFT) return;
     if (format >= Since.ENTITIES) {
-      post(FIRST_PORT, KEYSPACES + "/desk/entities/payment/open/Pay", "{\"cents\":5}");
+      boolean showsAnswer = format >= Since.ASKS;
+      String payment = KEYSPACES + "/desk/entities/payment/open";
+      post(FIRST_PORT, payment + (showsAnswer ? "/Pay" : "/Donate"), "{\"cents\":5}");
       Poll.until("the call", participant::isCalled);
-      endings.add(request("GET %s/desk/entities/payment/open until echo of", KEYSPACES));
+      endings.add(request("GET %s until %s", payment, showsAnswer ? "echo of" : "donated"));
     }
     create("{\"name\":\"pending\",\"strategy\":\"pbft\"}");
     awaitPut(FIRST_PORT, "committed");

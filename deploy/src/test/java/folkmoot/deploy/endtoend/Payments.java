@@ -7,8 +7,8 @@ import folkmoot.entity.EntityType;
 import java.util.List;
 
 /**
- * This plug-in leaves an open call in recordings, so its names must not change. It uses only what
- * the first release with entities had. The state is the answer of the {@link EchoingParticipant}.
+ * This plug-in leaves an open call in recordings, so its names must not change. The state is the
+ * answer of the {@link EchoingParticipant}, unless the command was {@link Donate}.
  */
 public final class Payments implements EntityProvider {
   public sealed interface Command {}
@@ -16,6 +16,11 @@ public final class Payments implements EntityProvider {
   public record Pay(long cents) implements Command {}
 
   public record Paid() implements Command {}
+
+  /** The first release with entities gives a handler no answer of its call. */
+  public record Donate(long cents) implements Command {}
+
+  public record Donated() implements Command {}
 
   public record Failed() implements Command {}
 
@@ -25,8 +30,10 @@ public final class Payments implements EntityProvider {
   private static Effect<String, String> handle(
       EntityContext<Command> context, String state, Command command) {
     if (command instanceof Paid) return Effect.persist(context.answer().as(String.class), state);
+    if (command instanceof Donated) return Effect.persist("donated", state);
     if (command instanceof Failed) return Effect.persist("failed", state);
-    context.call("echo", "/pay", command, new Paid(), new Failed());
+    Command onSuccess = command instanceof Pay ? new Paid() : new Donated();
+    context.call("echo", "/pay", command, onSuccess, new Failed());
     return Effect.persist("open", state);
   }
 
