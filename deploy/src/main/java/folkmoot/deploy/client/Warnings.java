@@ -58,7 +58,7 @@ public record Warnings(
       HttpAnswer archive = ClusterClient.ask(node, "/v1/cluster/archive", PATIENCE);
       if (archive.ok()) archives.put(node.id(), archive.json());
     } catch (IOException gone) {
-      notReady.put(node.id(), "it has stopped answering: " + gone.getMessage());
+      notReady.putIfAbsent(node.id(), "it has stopped answering: " + gone.getMessage());
     }
   }
 

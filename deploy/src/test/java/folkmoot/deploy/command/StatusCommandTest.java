@@ -27,6 +27,7 @@ class StatusCommandTest {
   private StubNode second;
   private Shell shell;
   private volatile boolean isSplit;
+  private volatile String unanswered = "";
 
   @BeforeEach
   void open() throws IOException {
@@ -43,6 +44,7 @@ class StatusCommandTest {
   }
 
   private Answer answer(Asked asked, String role, int ready, String left) {
+    if (asked.path().equals(unanswered)) return new Answer(0, "");
     return switch (asked.path()) {
       case "/status" -> new Answer(200, "{\"role\":\"%s\"}".formatted(role));
       case "/health/ready" -> new Answer(ready, "{\"reason\":\"the log is being read\"}");
@@ -61,6 +63,15 @@ class StatusCommandTest {
         .doesNotContain("node-1 is not ready")
         .contains(
             "fault f1: partition node-1 / node-2, one way, 12 s left, in force on node-1,node-2");
+  }
+
+  @Test
+  void aNodeThatFallsSilentKeepsTheReasonThatItHasGiven() {
+    unanswered = "/v1/cluster";
+    assertThat(shell.run("status")).isZero();
+    assertThat(shell.out())
+        .contains("node-1 is not ready: it has stopped answering")
+        .contains("node-2 is not ready: the log is being read");
   }
 
   @Test

@@ -73,12 +73,8 @@ class IdentitiesIT {
     Poll.until(founder::toString, () -> founder.role().equals("learner"));
     assertThat(founder.log()).contains("moot node replace node-1");
     assertThat(founder.data().resolve("damaged-1")).isDirectory();
-    assertThat(
-            Http.put(
-                    founder.port(),
-                    "/v1/locks/wiped?timeout=500",
-                    "{\"owner\":\"bob\",\"ttlMs\":1000}")
-                .status())
+    String lock = "{\"owner\":\"bob\",\"ttlMs\":1000}";
+    assertThat(Http.put(founder.port(), "/v1/locks/wiped?timeout=30000", lock).status())
         .isIn(409, 503);
     Poll.untilAsserted(() -> moot(nodes.get(1), "node replace node-1"));
     founder.awaitReady();

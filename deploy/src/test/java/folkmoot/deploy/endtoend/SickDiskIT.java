@@ -87,7 +87,8 @@ class SickDiskIT {
         .contains("The disk of this node hangs");
     assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200);
 
-    assertThat(moot("status").out()).containsPattern("node-1.*The disk of this node hangs");
+    Poll.untilAsserted(() ->
+        assertThat(moot("status").out()).containsPattern("node-1.*The disk of this node hangs"));
     assertThat(Http.get(sick.port(), "/v1/keyspaces").text()).contains("node hangs");
     moot("keyspace", "create", "elsewhere");
     moot("put", "other", "17");
