@@ -323,7 +323,7 @@ final class ArchitectureRules {
         .and()
         .haveNameNotMatching(
             ".*\\.(Fields|Values|AnswerCheck|EntityJson|Shape|WholeTextMapper"
-                + "|HttpAnswer|Warnings|AdviseCommand|DemoCommand)")
+                + "|BodyDigest|HttpAnswer|Warnings|AdviseCommand|DemoCommand)")
         .should(
             uses(
                 "ObjectMapper.<init>",

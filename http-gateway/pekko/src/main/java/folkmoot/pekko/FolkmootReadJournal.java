@@ -145,8 +145,8 @@ public final class FolkmootReadJournal
 
   private Source<EventEnvelope, NotUsed> bySlices(
       EventFilter filter, String entityType, Offset offset) {
-    return envelopes(
-        connection -> new PartitionQueries(connection, scope).bySlices(filter.withGaps(), entityType, offset));
+    return envelopes(connection ->
+        new PartitionQueries(connection, scope).bySlices(filter.withGaps(), entityType, offset));
   }
 
   @Override

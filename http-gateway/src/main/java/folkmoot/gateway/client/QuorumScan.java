@@ -1,18 +1,16 @@
 package folkmoot.gateway.client;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.json.JsonParts;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
-import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.ScanRange.Item;
 import folkmoot.protocol.engine.Feature;
 import folkmoot.protocol.engine.Reach;
-import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.engine.ScanQuorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +24,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,16 +35,17 @@ public final class QuorumScan {
   /** So many keys are read at a time. The siblings of one key may have 4 MiB. */
   private static final int READS = 4;
 
-  /**
-   * Holds a read level of a keyspace.
-   *
-   * @param isEnough tells whether some replicas satisfy it
-   */
-  public record Level(String name, Predicate<Reach> isEnough) {}
+  /** Reads the JSON with which the engine answers the read of one key. */
+  public interface Reader {
+    Item item(String key, byte[] json, ScanRange.Content content);
+
+    String error(byte[] json);
+  }
 
   private final StoreClient store;
   private final Keyspace.Group group;
-  private final Level level;
+  private final ScanQuorum quorum;
+  private final Reader reader;
   private final RequestOptions options;
   private final Consumer<Answer> caller;
   private final List<Item> found = new ArrayList<>();
@@ -58,12 +56,14 @@ public final class QuorumScan {
   QuorumScan(
       StoreClient store,
       Keyspace.Group group,
-      Level level,
+      ScanQuorum quorum,
+      Reader reader,
       RequestOptions options,
       Consumer<Answer> caller) {
     this.store = store;
     this.group = group;
-    this.level = level;
+    this.quorum = quorum;
+    this.reader = reader;
     this.options = options.forSeveralSteps();
     this.caller = caller;
   }
@@ -77,15 +77,14 @@ public final class QuorumScan {
 
   /** During a move, both the old and the new members must be enough. */
   private boolean areEnough(Collection<String> nodes) {
-    return Stream.of(group.settled(), group.members())
+    return Stream.of(group.settledNodes(), group.memberNodes())
         .allMatch(members -> {
           SortedMap<String, String> places = new TreeMap<>();
-          for (Voter member : members)
-            places.put(member.nodeId(), store.keyspaces().placeOf(member.nodeId()));
+          for (String member : members) places.put(member, store.keyspaces().placeOf(member));
           SortedSet<String> answering = new TreeSet<>(nodes);
           answering.retainAll(places.keySet());
           String here = store.keyspaces().placeOf(store.self());
-          return level.isEnough().test(new Reach(places, answering, here));
+          return quorum.isEnough().test(new Reach(places, answering, here));
         });
   }
 
@@ -148,7 +147,9 @@ public final class QuorumScan {
       else if (reply instanceof ClientReply.Overloaded || answer instanceof Answer.TooMany)
         overload = Optional.of(answer);
       if (open == 0 && !isDecided)
-        end(overload.orElse(unavailable("Too few replicas answer for the level " + level.name())));
+        end(
+            overload.orElse(
+                unavailable("Too few replicas answer for the level " + quorum.level())));
     }
 
     private void add(ClientReply.Page page, boolean isEnough) {
@@ -239,7 +240,7 @@ public final class QuorumScan {
   }
 
   private Operation read(String key) {
-    SortedMap<String, String> parameters = new TreeMap<>(Map.of("consistency", level.name()));
+    SortedMap<String, String> parameters = new TreeMap<>(Map.of("consistency", quorum.level()));
     return new Operation.EngineCall(Feature.READ.label(), key, parameters, new byte[0], false);
   }
 
@@ -249,26 +250,8 @@ public final class QuorumScan {
       onFailure.accept(read);
       return Optional.empty();
     }
-    Map<String, byte[]> fields = JsonParts.fields(told.json());
-    if (told.status() != 200) {
-      if (told.status() != 404)
-        onFailure.accept(unavailable(JsonParts.string(fields.get("error"))));
-      return Optional.empty();
-    }
-    boolean hasSiblings = fields.containsKey("siblings");
-    long version =
-        hasSiblings
-            ? JsonParts.items(fields.get("versions")).stream()
-                .mapToLong(write -> Counters.decode(JsonParts.fields(write).get("time")))
-                .max()
-                .orElseThrow()
-            : Counters.decode(fields.get("version"));
-    byte[] value =
-        range.content() == ScanRange.Content.KEYS
-            ? new byte[0]
-            : fields.get(hasSiblings ? "siblings" : "value");
-    return Optional.of(
-        new Item(
-            key, version, value, Optional.empty(), Optional.of(true).filter(any -> hasSiblings)));
+    if (told.status() == 200) return Optional.of(reader.item(key, told.json(), range.content()));
+    if (told.status() != 404) onFailure.accept(unavailable(reader.error(told.json())));
+    return Optional.empty();
   }
 }

@@ -12,6 +12,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.ScanQuorum;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.split.Ancestor;
 import folkmoot.protocol.token.SessionToken;
@@ -117,7 +118,8 @@ public record StoreClient(
   public void scanReplicas(
       Keyspace keyspace,
       Operation.Scan scan,
-      QuorumScan.Level level,
+      ScanQuorum quorum,
+      QuorumScan.Reader reader,
       RequestOptions options,
       Consumer<Answer> answer) {
     RequestOptions shared = options.forSeveralSteps();
@@ -125,7 +127,7 @@ public record StoreClient(
         GroupLookup.groups(keyspace, scan),
         scan,
         (group, share, onPage) ->
-            new QuorumScan(this, group, level, shared, onPage).start(share.range()),
+            new QuorumScan(this, group, quorum, reader, shared, onPage).start(share.range()),
         answer);
   }
 

@@ -10,6 +10,7 @@ import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.hold.Coordinator;
+import folkmoot.gateway.routes.common.QuorumItems;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientReply;
@@ -19,6 +20,7 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.ScanRange.Item;
+import folkmoot.protocol.engine.ScanQuorum;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitRules;
@@ -38,8 +40,8 @@ import org.junit.jupiter.api.Test;
 /** Each write is on two of three replicas, and the replicas answer in any order. */
 class QuorumScanTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
-  private static final QuorumScan.Level QUORUM =
-      new QuorumScan.Level("quorum", reach -> reach.members().size() >= 2);
+  private static final ScanQuorum QUORUM =
+      new ScanQuorum("quorum", "quorum", reach -> reach.members().size() >= 2);
 
   private final TestInbox<Gateway.Command> gateway = TestInbox.create();
   private final StoreClient store =
@@ -120,6 +122,7 @@ class QuorumScanTest {
         keyspace,
         new Operation.Scan(range, ReadLevel.EVENTUAL),
         QUORUM,
+        new QuorumItems(),
         RequestOptions.of(Duration.ofSeconds(5)),
         answers::add);
     while (gateway.hasMessages()) {

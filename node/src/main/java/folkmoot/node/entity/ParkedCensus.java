@@ -67,6 +67,7 @@ final class ParkedCensus {
       String group,
       Consumer<WakeUp.Overfull> announce) {
     this.context = context;
+    context.setLoggerName(ParkedCensus.class);
     this.timers = timers;
     this.node = node;
     this.group = group;

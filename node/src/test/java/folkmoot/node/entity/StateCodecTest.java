@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.entity.EntityType;
 import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.RolloutRule;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.io.IOException;
 import java.util.Optional;
@@ -41,10 +42,11 @@ class StateCodecTest {
             false,
             0);
 
-    assertThatThrownBy(() -> codec.given(older, Optional.empty(), stored))
+    assertThatThrownBy(() -> codec.given(older, Optional.empty(), stored, StepList.NONE))
         .hasMessageContaining("stateVersion");
-    assertThat(codec.given(older, Optional.of(1), stored).code()).isEqualTo(CodeVersion.of(1));
-    var kept = codec.given(newer, Optional.of(2), stored);
+    assertThat(codec.given(older, Optional.of(1), stored, StepList.NONE).code())
+        .isEqualTo(CodeVersion.of(1));
+    var kept = codec.given(newer, Optional.of(2), stored, StepList.NONE);
     assertThat(codec.write(kept.state(), kept, RolloutRule.STANDARD)).isEqualTo(newer);
   }
 }

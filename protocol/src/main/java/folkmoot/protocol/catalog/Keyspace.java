@@ -193,6 +193,12 @@ public record Keyspace(
       return settled().stream().map(Voter::nodeId).toList();
     }
 
+    /** Returns the nodes of the members. */
+    @Internal
+    public List<String> memberNodes() {
+      return members.stream().map(Voter::nodeId).toList();
+    }
+
     /** Returns all copies that must run: the members, and those that are leaving. */
     public SortedSet<Voter> copies() {
       if (move.isEmpty()) return members;

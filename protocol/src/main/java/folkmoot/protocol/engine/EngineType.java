@@ -178,6 +178,17 @@ public interface EngineType {
     return Quorums.of(needed, needed);
   }
 
+  /**
+   * Returns the replicas that a scan must read, if the gateway has to merge their pages.
+   *
+   * @param named the level that the request names
+   * @throws IllegalArgumentException if the strategy has no such level
+   */
+  @Internal
+  default Optional<ScanQuorum> scanQuorum(KeyspaceSettings settings, Optional<String> named) {
+    return Optional.empty();
+  }
+
   /** Returns how its copies follow a change of the nodes. */
   default Mobility mobility() {
     return Mobility.FIXED;

@@ -2,8 +2,8 @@ package folkmoot.protocol.saga;
 
 import folkmoot.protocol.call.CallResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What a coordinator remembers of its attempts at one step. It is not stored, since a crash during
@@ -48,7 +48,7 @@ public record Attempts(
    * a proxy, and 409 may say that such an attempt still runs.
    */
   public static boolean holdsForAll(CallResult.Rejected rejected) {
-    return rejected.status() >= 400 && !Set.of(401, 403, 409).contains(rejected.status());
+    return rejected.status() >= 400 && !List.of(401, 403, 409).contains(rejected.status());
   }
 
   public Attempts after(CallResult result) {

@@ -2,18 +2,17 @@ package folkmoot.entity.json;
 
 import com.fasterxml.jackson.databind.Module;
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 
 /**
  * Keeps a request from putting null into a {@code List<String>} of Kotlin. It uses reflection,
  * since the client does not depend on Kotlin.
  */
 final class KotlinNulls {
-  private static final String PACKAGE = "com.fasterxml.jackson.module.kotlin.";
-
   private KotlinNulls() {}
 
   static boolean isKotlin(Module module) {
-    return module.getClass().getName().equals(PACKAGE + "KotlinModule");
+    return module.getClass().getName().equals("com.fasterxml.jackson.module.kotlin.KotlinModule");
   }
 
   /** Returns the module for Kotlin with {@code StrictNullChecks}, and any other as it is. */
@@ -22,10 +21,18 @@ final class KotlinNulls {
     try {
       Class<?> type = module.getClass();
       if ((Boolean) type.getMethod("getStrictNullChecks").invoke(module)) return module;
-      Class<?> features = Class.forName(PACKAGE + "KotlinFeature", true, type.getClassLoader());
-      Class<?> builders = Class.forName(type.getName() + "$Builder", true, type.getClassLoader());
+      Class<?> builders =
+          Stream.of(type.getClasses())
+              .filter(nested -> nested.getSimpleName().equals("Builder"))
+              .findFirst()
+              .orElseThrow(ClassNotFoundException::new);
+      Method configure =
+          Stream.of(builders.getMethods())
+              .filter(method -> method.getName().equals("configure"))
+              .findFirst()
+              .orElseThrow(NoSuchMethodException::new);
+      Class<?> features = configure.getParameterTypes()[0];
       Object builder = builders.getConstructor().newInstance();
-      Method configure = builders.getMethod("configure", features, boolean.class);
       for (Object feature : features.getEnumConstants())
         for (Method getter : type.getMethods())
           if (getter.getName().equals("get" + feature))

@@ -1,7 +1,6 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.client.QuorumScan;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
@@ -10,6 +9,7 @@ import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.engine.ScanQuorum;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,10 +64,12 @@ public record StoreCalls(
 
   /** Scans a quorum keyspace. A success is always {@link Answer.Merged}. */
   public CompletionStage<Answer> scanReplicas(
-      RequestInfo request, ScanQuery asked, QuorumScan.Level level) throws BadRequest {
+      RequestInfo request, ScanQuery asked, ScanQuorum quorum) throws BadRequest {
     RequestOptions options = options(request, asked.timeout()).withRegion(asked.region());
     Keyspace keyspace = request.keyspace().orElseThrow();
-    return ask(answer -> store.scanReplicas(keyspace, asked.operation(), level, options, answer));
+    return ask(answer ->
+        store.scanReplicas(
+            keyspace, asked.operation(), quorum, new QuorumItems(), options, answer));
   }
 
   /** Does an operation of an engine without a log, such as a CRDT update. */

@@ -1,7 +1,6 @@
 package folkmoot.gateway.routes.data;
 
 import folkmoot.gateway.GatewaySettings;
-import folkmoot.gateway.client.QuorumScan;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.Idempotency;
@@ -14,15 +13,13 @@ import folkmoot.gateway.routes.common.Target;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.EngineType;
-import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.engine.ScanQuorum;
 import folkmoot.protocol.metrics.Counter;
-import folkmoot.protocol.quorum.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -44,8 +41,8 @@ public record ScanRoute(
     Target target = request.reading().target();
     Idempotency.requireNone(request);
     request.conditions().requireNone();
-    if (request.keyspace().flatMap(gateway.store().keyspaces().types()::of).orElse(null)
-        instanceof QuorumStrategy strategy) return scanReplicas(request, strategy);
+    Optional<ScanQuorum> quorum = quorumOf(request);
+    if (quorum.isPresent()) return scanReplicas(request, quorum.get());
     ScanQuery asked = ScanQuery.of(target, settings, defaultLevel);
     if (asked.range().bounds().isPresent()) requireRanges(request);
     return gateway
@@ -54,25 +51,26 @@ public record ScanRoute(
         .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 
-  private CompletionStage<HttpResponse> scanReplicas(RequestInfo request, QuorumStrategy strategy)
-      throws BadRequest {
-    ScanQuery asked = ScanQuery.at(ReadLevel.EVENTUAL, request.target(), settings);
-    KeyspaceSettings keyspace = request.keyspace().orElseThrow().settings();
-    String named = request.target().parameters().get("consistency");
-    Level level;
+  private Optional<ScanQuorum> quorumOf(RequestInfo request) throws BadRequest {
+    Optional<EngineType> type = request.keyspace().flatMap(gateway.store().keyspaces().types()::of);
+    if (type.isEmpty()) return Optional.empty();
+    Optional<String> named = Optional.ofNullable(request.target().parameters().get("consistency"));
     try {
-      level = named == null ? QuorumStrategy.readLevel(keyspace) : Level.parse(named);
+      return type.get().scanQuorum(request.keyspace().orElseThrow().settings(), named);
     } catch (IllegalArgumentException unknown) {
       throw BadRequest.notOfferedBy(
-          "Consistency level \"" + BadRequest.brief(named) + "\"",
-          strategy.strategy(),
-          Level.NAMES);
+          "Consistency level \"" + BadRequest.brief(named.orElseThrow()) + "\"",
+          type.get().strategy(),
+          type.get().levelNames());
     }
-    String shown = level.equals(new Level.Count(1)) ? ReadLevel.EVENTUAL.label() : level.label();
+  }
+
+  private CompletionStage<HttpResponse> scanReplicas(RequestInfo request, ScanQuorum quorum)
+      throws BadRequest {
+    ScanQuery asked = ScanQuery.at(ReadLevel.EVENTUAL, request.target(), settings);
     return gateway
-        .scanReplicas(
-            request, asked, new QuorumScan.Level(level.label(), QuorumStrategy.isEnough(level)))
-        .thenApply(answer -> answers.scan(request, asked, shown, answer))
+        .scanReplicas(request, asked, quorum)
+        .thenApply(answer -> answers.scan(request, asked, quorum.shown(), answer))
         .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 

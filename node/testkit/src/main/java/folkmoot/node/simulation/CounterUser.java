@@ -391,7 +391,7 @@ final class CounterUser {
         .check(
             call.key().isEmpty()
                 || last.refusesStamp()
-                || Set.of(Keyed.FORGOTTEN, Keyed.TOO_MANY).contains(last.code()),
+                || List.of(Keyed.FORGOTTEN, Keyed.TOO_MANY).contains(last.code()),
             "transactions: %s is told %s",
             user,
             last);

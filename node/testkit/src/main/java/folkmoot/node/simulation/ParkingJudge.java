@@ -33,8 +33,8 @@ import java.util.Set;
  */
 final class ParkingJudge {
   /** These commands of an account end its standing order. */
-  private static final Set<String> CANCELLING =
-      Set.of("CancelOrder", "StandingOrder", "Close", Repairs.DELETE);
+  private static final List<String> CANCELLING =
+      List.of("CancelOrder", "StandingOrder", "Close", Repairs.DELETE);
 
   /** Counts what has happened to one id. */
   private record Past(int deletions, int erasures) {

@@ -15,6 +15,7 @@ import folkmoot.protocol.engine.Guarantees;
 import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.Quorums;
 import folkmoot.protocol.engine.Reach;
+import folkmoot.protocol.engine.ScanQuorum;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.CountRule;
 import folkmoot.protocol.quorum.FieldRule;
@@ -321,10 +322,17 @@ public enum QuorumStrategy implements EngineType {
     return new Quorums(isEnough(writeLevel(settings)), isEnough(readLevel(settings)));
   }
 
+  @Override
+  public Optional<ScanQuorum> scanQuorum(KeyspaceSettings settings, Optional<String> named) {
+    Level level = named.map(Level::parse).orElseGet(() -> readLevel(settings));
+    String shown = level.equals(new Level.Count(1)) ? ReadLevel.EVENTUAL.label() : level.label();
+    return Optional.of(new ScanQuorum(level.label(), shown, isEnough(level)));
+  }
+
   /**
    * A node without a copy in its datacenter passes a request on to a member, which counts its own.
    */
-  public static Predicate<Reach> isEnough(Level level) {
+  private static Predicate<Reach> isEnough(Level level) {
     return reach -> {
       Stream<String> coordinators =
           reach.places().containsValue(reach.here())
