@@ -42,8 +42,9 @@ class AdviceOfErrorsTest {
   void aRangeThatWasNarrowedToNothingIsNoError() {
     NODE.send("POST", "/v1/keyspaces", "{\"name\":\"shows\",\"content\":\"entities\"}");
     assertThat(NODE.get(KEYSPACE + "/keys?from=b&to=a").body()).contains("\"items\":[]");
-    assertThat(NODE.get("/v1/keyspaces/shows/entities/show?from=b&to=a").statusCode())
-        .isEqualTo(200);
+    // The range passes, and the list then finds that no node has this type.
+    assertThat(NODE.get("/v1/keyspaces/shows/entities/show?from=b&to=a").body())
+        .contains("entity_type_not_found");
     assertThat(NODE.send("DELETE", KEYSPACE + "/keys?from=b&to=a", "").body())
         .contains("\"deleted\":0");
   }

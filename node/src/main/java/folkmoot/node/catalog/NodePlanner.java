@@ -228,8 +228,9 @@ record NodePlanner(
             .orElse(
                 "This needs format "
                     + level
-                    + ", which needs a newer release on "
-                    + names(behind)));
+                    + (behind.isEmpty()
+                        ? ", to which the cluster is about to rise: try again"
+                        : ", which needs a newer release on " + names(behind))));
   }
 
   static String names(SortedSet<String> all) {

@@ -115,6 +115,12 @@ class CatalogPlannerTest {
   }
 
   @Test
+  void aFormatThatAllMembersAllowIsAboutToCome() {
+    assertThat(planner().membership().notAllUpdated(Release.LEVEL, Catalog.EMPTY).toString())
+        .contains("the cluster is about to rise: try again");
+  }
+
+  @Test
   void aNodeGetsNoMoreCopiesThanItsHeapHolds() {
     CatalogPlanner planner = planner(heard(OLD, "aa"));
     KeyspaceSettings one = new KeyspaceSettings("memory", 1, 1, new TreeSet<>());

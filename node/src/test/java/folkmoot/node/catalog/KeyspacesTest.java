@@ -17,7 +17,7 @@ import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.DiskUse;
-import folkmoot.protocol.Release;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.CatalogWriteRule;
@@ -104,7 +104,7 @@ class KeyspacesTest {
                 hasEnded -> {},
                 kit.<Watches.Command>createTestProbe().getRef(),
                 cache,
-                nodeId -> Release.LEVEL,
+                nodeId -> Format.OLDEST.level(),
                 CatalogRule.strict(),
                 CatalogWriteRule.STANDARD,
                 RemovalRule.STRICT,

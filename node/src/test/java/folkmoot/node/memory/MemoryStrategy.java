@@ -1,5 +1,6 @@
 package folkmoot.node.memory;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
 
 /** One copy of all keys on one node, with a limit that is a setting of its own. */
 enum MemoryStrategy implements EngineType {
-  MEMORY(Release.LEVEL),
+  MEMORY(Format.OLDEST.level()),
   /** As if only the next release knew it. */
   LATER(Release.LEVEL + 1);
 

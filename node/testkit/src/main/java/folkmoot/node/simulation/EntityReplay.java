@@ -78,7 +78,9 @@ final class EntityReplay {
       if (taken.input() instanceof Due due) {
         boolean isRetry = due.timer().isEmpty() && parkedTimers.remove(due.message().nonce());
         if (!isRetry) take(due, proposed.wallMillis());
-        if ((isRetry || due.timer().isPresent()) && taken.effects().status() == Receipt.FAILED)
+        // The deadline of an ask shares its nonce with an answer that may still come.
+        boolean isTimer = due.timer().filter(name -> !EntityKeys.isDeadline(name)).isPresent();
+        if ((isRetry || isTimer) && taken.effects().status() == Receipt.FAILED)
           parkedTimers.add(due.message().nonce());
       }
       taken

@@ -1,15 +1,12 @@
 package folkmoot.testkit.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.testkit.EntityCluster;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class LossyReplyTest {
   record Ask() {}
@@ -21,7 +18,7 @@ class LossyReplyTest {
   }
 
   @Test
-  void theLogNamesAFieldThatAReplyLoses() {
+  void aReplyThatLosesAFieldFailsItsCommand() {
     Receipt receipt = new Receipt();
     receipt.total = 5;
     EntityType<Ask, Ask, Receipt> type =
@@ -31,17 +28,12 @@ class LossyReplyTest {
             Ask.class,
             Receipt.class,
             new Ask(),
-            (c, s, m) -> Effect.reply(receipt));
-    Logger logger = (Logger) LoggerFactory.getLogger("folkmoot.node.entity.BoundedJson");
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    logger.addAppender(lines);
+            (c, s, m) -> Effect.persist(new Ask(), receipt));
     try (EntityCluster cluster = EntityCluster.of(1).types(type).start()) {
-      assertThat(cluster.await(cluster.entity(type, "1").ask(new Ask())).shop).isEqualTo("a");
-    } finally {
-      logger.detachAppender(lines);
+      var till = cluster.entity(type, "1");
+      assertThatThrownBy(() -> cluster.await(till.ask(new Ask())))
+          .hasMessageContaining("Receipt.total is not written");
+      assertThat(cluster.await(till.state())).isEmpty();
     }
-
-    assertThat(lines.list.toString()).containsOnlyOnce("Receipt.total is not written");
   }
 }
