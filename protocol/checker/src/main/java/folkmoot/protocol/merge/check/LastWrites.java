@@ -7,11 +7,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Registers: a write ends those that it saw; which of the others are shown is the type's. */
+/**
+ * Registers: a set ends the writes that it saw, and an add ends none. Which of the others are shown
+ * is the type's.
+ */
 final class LastWrites implements AllowedValues.Rule {
   @Override
   public Optional<String> judge(List<Asked> asked, Shown end) {
-    Standing writes = Standing.of(asked, each -> true, each -> true);
+    Standing writes = Standing.of(asked, each -> true, each -> each.update() instanceof Update.Set);
     List<String> shown =
         end instanceof Shown.Values many
             ? many.values()
@@ -34,6 +37,9 @@ final class LastWrites implements AllowedValues.Rule {
   }
 
   private static List<String> values(List<Asked> writes) {
-    return writes.stream().map(each -> ((Update.Set) each.update()).value()).toList();
+    return writes.stream()
+        .map(Asked::update)
+        .map(write -> write instanceof Update.Add add ? add.value() : ((Update.Set) write).value())
+        .toList();
   }
 }
