@@ -33,16 +33,16 @@ class OkHttpClientTest {
       ServicesApi services = new ServicesApi(client);
 
       api.createKeyspace(new CreateKeyspaceRequest().name("users"), TIMEOUT);
-      api.putKeyOfKeyspace("users", "ann", Map.of("city", "Oslo"), null, null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null, null);
-      var ann = api.readKeyOfKeyspace("users", "ann", null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null, null);
+      api.putKeyOfKeyspace("users", "ann", Map.of("city", "Oslo"), null, null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null, null, null);
+      var ann = api.readKeyOfKeyspace("users", "ann", null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null, null, null);
       assertTrue(ann.toString().contains("Oslo"), ann::toString);
 
       api.createKeyspace(new CreateKeyspaceRequest().name("tags").strategy("crdt"), TIMEOUT);
       var add = new UpdateMergingRequest().type(MergingType.OR_SET).op(UpdateMergingRequest.OpEnum.ADD).value("red");
       assertEquals("ann", api.updateMerging("tags", "ann", add, null, TIMEOUT, null, null).getKey());
 
-      services.appendEvents("log", new NewEvents().addEventsItem(new NewEvent().type("Began").data(1)), null, null, TIMEOUT);
-      var page = services.readEvents("log", null, null, null, null, null, null, null, TIMEOUT);
+      services.appendEvents("log", new NewEvents().addEventsItem(new NewEvent().type("Began").data(1)), null, null, null, TIMEOUT);
+      var page = services.readEvents("log", null, null, null, null, null, null, null, null, TIMEOUT);
       assertEquals("Began", page.getEvents().get(0).getType());
     }
   }
