@@ -36,7 +36,7 @@ abstract class RollingBack extends ChangingReleases {
 
   static LocalClusterExtension newGround() {
     return LocalClusterExtension.unhurried(
-        NODES, StampedWrites.FEW_KEYS, StampedWrites.LASTING_KEYS, ArchivedEvents.FREQUENT_POINTS);
+        NODES, StampedWrites.FEW_KEYS, StampedWrites.LASTING_KEYS);
   }
 
   /** The plug-ins are compiled against the release, so today's nodes run its programs. */
@@ -54,6 +54,7 @@ abstract class RollingBack extends ChangingReleases {
   void restartWithAllData() throws IOException {
     Path target = Files.createDirectory(ground.file("archive"));
     ground.export("ARCHIVE", target.toString());
+    ground.export("MOOT_NODE_OPTS", ground.nodeOptionsWith(ArchivedEvents.FREQUENT_POINTS));
     requireSuccess(ground.moot("down"));
     moot(previous, NO_HOLD, "up", "--timeout", TIMEOUT);
     startClients();

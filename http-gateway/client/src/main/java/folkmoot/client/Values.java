@@ -1,8 +1,10 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
@@ -13,6 +15,7 @@ import folkmoot.entity.json.Losses;
 import folkmoot.entity.json.SortedJson;
 import folkmoot.entity.json.ValueJson;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /** Maps the values of users with their mapper. The bodies around them are none of its business. */
@@ -84,7 +87,8 @@ record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
 
   <T> T read(String json, ValueType<T> as) {
     try {
-      return isDefault() ? readWithoutCoercion(json, as) : readExactly(json, as);
+      if (isDefault()) return readWithoutCoercion(json, as);
+      return as.type().equals(JsonNode.class) ? readTree(json) : readExactly(json, as);
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
@@ -98,6 +102,17 @@ record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
     } catch (StackOverflowError tooDeep) {
       throw FolkmootException.refused(
           "invalid_value", "A " + as.type().getTypeName() + " " + EntityJson.TOO_DEEP, null);
+    }
+  }
+
+  /** The mapper of a user sets the limits of the parser, but would round long fractions. */
+  private <T> T readTree(String json) throws JsonProcessingException {
+    try (JsonParser parser = mapper.createParser(json)) {
+      return ValueJson.MAPPER.readerFor(JsonNode.class).readValue(parser);
+    } catch (JsonProcessingException malformed) {
+      throw malformed;
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("a string cannot fail to be read", impossible);
     }
   }
 

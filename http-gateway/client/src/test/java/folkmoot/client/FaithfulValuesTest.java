@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import folkmoot.entity.Effect;
@@ -354,6 +355,14 @@ class FaithfulValuesTest {
     assertThatThrownBy(() -> throughAnEntity(value))
         .isInstanceOf(UnfaithfulValue.class)
         .hasMessageStartingWith(message);
+  }
+
+  @Test
+  void aTreeKeepsAllDigitsAlsoWithTheMapperOfAUser() {
+    String json = "{\"price\":-21554937980386479.62,\"share\":0.5}";
+    JsonNode tree = new Values(new ObjectMapper()).read(json, JsonNode.class);
+    assertThat(tree).hasToString(json);
+    assertThat(tree.get("share")).isEqualTo(DoubleNode.valueOf(0.5));
   }
 
   @Test
