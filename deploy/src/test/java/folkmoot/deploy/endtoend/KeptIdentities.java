@@ -43,6 +43,8 @@ final class KeptIdentities {
     increment();
     page = json(ok("GET", RAFT + "/keys?limit=1", ""));
     watchId = firstId(RAFT + "/watch");
+    // An earlier instance may have left siblings, which a put without a context does not replace.
+    send("DELETE", SIBLINGS, "");
     context = header(ok("PUT", SIBLINGS, value(0)), "X-Causal-Context");
     token = acquire(name);
     event =
