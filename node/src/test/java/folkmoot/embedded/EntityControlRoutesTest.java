@@ -312,7 +312,9 @@ class EntityControlRoutesTest {
             api.send("GET /entities/fed/a/events?after=1")
                 .replaceAll("'id':'\\w{32}','at':\\d{13},", ""))
         .isEqualTo(
-            "200 {'events':[{'entityId':'a','number':2,'name':'Noted','typeVersion':1,'kind':'emitted','body':{'what':'3'}}],'more':false}");
+            "200 {'events':[{'entityId':'a','number':2,'name':'Noted','typeVersion':1,'kind':'emitted','class':'"
+                + Noted.class.getName()
+                + "','body':{'what':'3'}}],'more':false}");
     api.ok("DELETE " + feed);
     api.refuses(store(feed, first), 404, "consumer_not_found");
   }

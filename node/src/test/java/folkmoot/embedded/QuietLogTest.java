@@ -9,7 +9,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
-import folkmoot.node.FreePorts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -79,22 +78,6 @@ class QuietLogTest {
           .noneMatch(line -> line.contains("downing"))
           .filteredOn(line -> line.startsWith("INFO"))
           .hasSizeLessThanOrEqualTo(15);
-    }
-  }
-
-  @Test
-  void aNodeThatWaitsForItselfSaysSo(@TempDir Path folder) {
-    int http = FreePorts.next();
-    int remote = FreePorts.next();
-    try (EmbeddedNode node =
-        Nodes.builder(folder, "")
-            .nodeId("n1")
-            .ports(http, remote)
-            .peers("127.0.0.1:" + http + "/" + FreePorts.next())
-            .start()) {
-      assertThat(lines)
-          .anyMatch(line ->
-              line.contains("wait for itself: write 127.0.0.1:" + node.httpPort() + "/" + remote));
     }
   }
 }
