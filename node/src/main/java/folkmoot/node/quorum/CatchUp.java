@@ -55,6 +55,9 @@ final class CatchUp {
     /** A report of the member has come since it was last asked. */
     private boolean hasReported;
 
+    /** So many parts of all partitions had come from the member when it was last asked. */
+    private long partsWhenAsked;
+
     /** It keeps its position, and goes on when the disk has room. */
     private boolean isPaused;
 
@@ -217,7 +220,9 @@ final class CatchUp {
   }
 
   private boolean mayBeOnlyLate(Transfer late) {
-    return rules.patience().mayBeOnlyLate(late.repeats, late.hasReported)
+    // A report that has waited behind the part of another partition may be older than the question.
+    boolean isLinkBusy = place.partsFrom(late.member) > late.partsWhenAsked;
+    return rules.patience().mayBeOnlyLate(late.repeats, late.hasReported && !isLinkBusy)
         && late.repeats < MOST_REPEATS
         && members.reachable().contains(late.member);
   }
@@ -264,6 +269,7 @@ final class CatchUp {
     next.isPaused = !hasRoom || !place.take(next.member);
     if (next.isPaused) return;
     next.hasReported = false;
+    next.partsWhenAsked = place.partsFrom(next.member);
     next.untilNanos = nanos.getAsLong() + PATIENCE_NANOS;
     peers.send(
         next.member,
@@ -284,6 +290,7 @@ final class CatchUp {
   }
 
   void told(Writer member, Writes writes) {
+    place.onPart(member.nodeId());
     Optional<Transfer> under = transfer(member.nodeId(), writes.number());
     if (under.isEmpty()) return;
     Transfer current = under.get();
@@ -304,6 +311,7 @@ final class CatchUp {
   }
 
   void told(Writer member, Keys keys) {
+    place.onPart(member.nodeId());
     Optional<Transfer> under = transfer(member.nodeId(), keys.number());
     if (under.isEmpty()) return;
     Transfer current = under.get();

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Limits how many partitions transfer their state at once, since each holds a part of it in the
@@ -26,6 +27,9 @@ public final class CatchUpPlaces {
 
   private final HeapAccount share;
   private final Map<Owner, Integer> taken = new HashMap<>();
+
+  /** Counts the parts that have come from each peer, for any partition. */
+  private final Map<String, Long> parts = new ConcurrentHashMap<>();
 
   /** The oldest comes first. */
   private final Map<Place, Owner> waiting = new LinkedHashMap<>();
@@ -88,6 +92,16 @@ public final class CatchUpPlaces {
         count(owner, 1);
         return true;
       }
+    }
+
+    /** A part has come from this peer. */
+    public void onPart(String peer) {
+      parts.merge(peer, 1L, Long::sum);
+    }
+
+    /** Returns how many parts this node has got from a peer, in all transfers. */
+    public long partsFrom(String peer) {
+      return parts.getOrDefault(peer, 0L);
     }
 
     /** Gives the place back, or leaves the line. */

@@ -7,7 +7,8 @@ public interface PatienceRule {
    * Returns true if the answer still counts when it comes. Else the catch-up begins anew.
    *
    * @param repeats how often the question was repeated
-   * @param hasReported whether a report of the member has come since it was last asked
+   * @param hasReported whether a report of the member has come since it was last asked, and no part
+   *     of another partition
    */
   boolean mayBeOnlyLate(int repeats, boolean hasReported);
 

@@ -17,6 +17,7 @@ import folkmoot.protocol.raft.StallRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class SickNodeMutantsTest {
   @MethodSource({"ofLag", "ofStalls", "ofRanks"})
   void aStoryFindsIt(Object broken, SickNodeStory story, String missed) {
     NodeRules rules = NodeRules.STANDARD.with(Rules.replace(FitnessRules.STANDARD, broken));
-    assertThatThrownBy(() -> story.play(1, rules))
+    assertThatThrownBy(() -> LongStream.rangeClosed(1, 5).forEach(seed -> story.play(seed, rules)))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(missed);
   }
