@@ -69,7 +69,7 @@ class RoundTripsTest {
     try {
       var samples =
           (BiFunction<Random, Boolean, Object>)
-              Class.forName(generator).getConstructor().newInstance();
+              Class.forName(generator).asSubclass(BiFunction.class).getConstructor().newInstance();
       return new Relay<>(name, samples.apply(new Random(0), true).getClass(), samples, modules);
     } catch (ReflectiveOperationException missing) {
       throw new IllegalStateException(missing);
