@@ -213,7 +213,7 @@ class JointTurnsTest {
   }
 
   private static CompletableFuture<Long> sendAlone(String id, String what) {
-    CompletableFuture<Long> alone = entity(id).ask(new Act(what), "alone-" + id);
+    CompletableFuture<Long> alone = entity(id).ask(new Act(what), "moot~alone-" + id);
     Poll.until("the command in its mailbox", () -> metric("waiting_commands") == 1);
     return alone;
   }

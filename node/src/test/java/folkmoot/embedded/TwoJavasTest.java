@@ -87,11 +87,12 @@ class TwoJavasTest {
   }
 
   @Test
-  void aPutWithOtherDigitsIsAnotherRequestAndIsNotApplied() {
+  void aPutWithTheDigitsOfTheOtherJavaIsARetry() {
     WriteOptions once = WriteOptions.idempotencyKey("once");
     long version = within(keys.put("put", OF_JAVA_17, once));
     assertThat(within(keys.put("put", OF_JAVA_17, once))).isEqualTo(version);
-    assertThat(Nodes.failure(keys.put("put", 2e23, once)).code())
+    assertThat(within(keys.put("put", 2e23, once))).isEqualTo(version);
+    assertThat(Nodes.failure(keys.put("put", Math.nextUp(2e23), once)).code())
         .isEqualTo("idempotency_key_reused");
     assertThat(within(keys.get("put", Double.class)).orElseThrow().version()).isEqualTo(version);
   }

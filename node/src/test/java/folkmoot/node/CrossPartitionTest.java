@@ -131,7 +131,12 @@ class CrossPartitionTest {
     assertThat(json(again.body())).isEqualTo(first);
     assertThat(again.headers().firstValue("Idempotent-Replay")).contains("true");
     assertThat(
-            http.send(409, "POST " + path + "/txn", increments + " ", "Idempotency-Key", "once")
+            http.send(
+                    409,
+                    "POST " + path + "/txn",
+                    increments.replace("'by':1", "'by':2"),
+                    "Idempotency-Key",
+                    "once")
                 .get("code")
                 .asText())
         .isEqualTo("idempotency_key_reused");

@@ -159,7 +159,7 @@ class MembershipIT {
   }
 
   private static Said moot(String line) {
-    boolean waits = line.startsWith("node ") || line.startsWith("recover ");
+    boolean waits = line.matches("(node|recover) .*") && !line.matches(".* --(no-wait|preview)");
     Said said = ground.moot((waits ? line + " --timeout 100" : line).split(" "));
     assertThat(said.code()).as(said.toString()).isZero();
     return said;

@@ -235,9 +235,9 @@ abstract class ServicesScenarios {
     List<ClusterNode> lost = running();
     lost.forEach(ServicesScenarios::kill);
     moot("restart " + warehouse.id());
-    String recover = "recover --timeout 100 --lost " + lost.get(0).id() + "," + lost.get(1).id();
+    String recover = "recover --lost " + lost.get(0).id() + "," + lost.get(1).id();
     Poll.untilAsserted(() -> assertThat(moot(recover + " --preview").out()).contains("_services"));
-    moot(recover);
+    moot(recover + " --timeout 100");
     assertThat(nextToken("recovered")).isGreaterThan(highest);
     assertEnds(id, "compensated");
     assertThat(read("/v1/sagas/" + id).path("cause").asText()).contains("recovered");

@@ -52,6 +52,8 @@ class RemotingTransportTest {
         system.tell(new Transport.Register(channel, heard.getRef()));
       }
       system.tell(new Transport.Join("c0ffee"));
+      // A frame that comes before the links have started is lost, so this awaits their answer.
+      assertThat(errors()).isZero();
     }
 
     private static Behavior<Transport.Command> guardian(String name, long incarnation) {
