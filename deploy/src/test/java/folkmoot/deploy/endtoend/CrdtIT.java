@@ -133,7 +133,7 @@ class CrdtIT extends CrdtNodes {
         tells(each, "watched-b", "true");
         tells(each, "watched-t", "\"more milk\"");
       }
-      assertThat(here.lastId()).isEmpty();
+      assertThat(here.lastId()).isEqualTo("resume");
     }
     allShow("watched-t", "'more milk'");
   }

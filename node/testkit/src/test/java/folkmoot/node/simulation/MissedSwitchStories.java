@@ -330,7 +330,8 @@ final class MissedSwitchStories {
   List<CatalogReply.Survivor> recover() {
     loseOthers();
     CatalogReply reply = askForRecovery(false);
-    for (int times = 0; times < 20 && reply instanceof CatalogReply.Unknown; times++) {
+    // An heir may first have to fetch a state, which has taken up to 7 s.
+    for (int times = 0; times < 100 && reply instanceof CatalogReply.Unknown; times++) {
       cluster.pass(100);
       reply = askForRecovery(false);
     }
