@@ -36,7 +36,7 @@ enum HeartbeatStory {
   ROLLBACK(HeartbeatStories::rollback, 500, 1900, 500),
   LOST_COMMIT(HeartbeatStories::lostCommit, 1000, 1000, 300),
   LOST_LAST_HEARTBEAT(HeartbeatStories::lostLastHeartbeat, 1010, 1010, -1),
-  FOLLOWER_BEHIND(HeartbeatStories::followerBehind, 350, 350, 200),
+  FOLLOWER_BEHIND(HeartbeatStories::followerBehind, 350, 400, 200),
   WARNED_PAUSE(HeartbeatStories::warnedPause, 0, -1, 0, 0),
   WARNED_FREEZE(HeartbeatStories::warnedFreeze, -1, -1, 1000, 1000),
   WARNED_KILL(HeartbeatStories::warnedKill, -1, -1, 120, 120),

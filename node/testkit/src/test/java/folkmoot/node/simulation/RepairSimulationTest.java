@@ -33,7 +33,8 @@ class RepairSimulationTest {
   @Test
   void nothingIsLostAndEveryRepairEnds() {
     Set<String> events = new TreeSet<>();
-    for (long seed = 1; seed <= 8; seed++) {
+    // Only about one seed in seven uses a spare.
+    for (long seed = 1; seed <= 8 || (seed <= 40 && !events.contains("spare_used")); seed++) {
       Simulation.Report report = GroupsSimulation.run(seed, GroupsSimulation.Plan.withRepairs());
       assertThat(report.violations()).as("seed %d", seed).isEmpty();
       events.addAll(report.faults().keySet());
