@@ -68,12 +68,10 @@ class ScrubTest {
       for (int node = 0; node < 3; node++) {
         int each = node;
         Poll.until("rounds", () -> counts(nodes, each, "folkmoot_scrub_rounds_total", 2));
-        assertThat(counts(nodes, node, equal, 1)).as("a round has raised the level").isFalse();
       }
-      send(nodes, "POST", "/v1/keyspaces/default/verify", "");
       Poll.until(
           "copies are compared unasked",
-          () -> IntStream.range(0, 3).anyMatch(node -> counts(nodes, node, equal, 2)));
+          () -> IntStream.range(0, 3).anyMatch(node -> counts(nodes, node, equal, 1)));
       Poll.until("no alert", () -> alerts(nodes, 0).contains("No copy is known to differ"));
 
       damage(2, "journal", ".log");

@@ -284,7 +284,7 @@ class EntityIncidentsIT {
     awaitText("entity parked mail", "second");
     for (String wrong : List.of("--retry-all", "--limit 1", "--retry 0-1", "--error="))
       moot(2, "entity parked mail --delete-all " + wrong);
-    assertThat(moot(0, "entity parked mail --delete-all --type other")).contains("deleted: 0");
+    assertThat(moot(3, "entity parked mail --delete-all --type other")).contains("check its name");
     assertThat(moot(0, "entity parked mail --error spam")).hasLineCount(2);
     assertThat(moot(0, "entity parked mail --delete-all --type plan --error spam"))
         .contains("deleted: 1");
