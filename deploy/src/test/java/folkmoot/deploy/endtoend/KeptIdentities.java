@@ -43,9 +43,7 @@ final class KeptIdentities {
     increment();
     page = json(ok("GET", RAFT + "/keys?limit=1", ""));
     watchId = firstId(RAFT + "/watch");
-    // An earlier instance may have left siblings, which a put without a context does not replace.
-    send("DELETE", SIBLINGS, "");
-    context = header(ok("PUT", SIBLINGS, value(0)), "X-Causal-Context");
+    context = header(replaceSiblings(value(0)), "X-Causal-Context");
     token = acquire(name);
     event =
         json(ok(
@@ -102,8 +100,14 @@ final class KeptIdentities {
     return Integer.toString(send("PUT", KEY, "1", "If-Match", etag).statusCode());
   }
 
+  /** An earlier step may have left siblings, which a put without a context does not replace. */
+  private HttpResponse<String> replaceSiblings(String value) throws Exception {
+    send("DELETE", SIBLINGS, "");
+    return ok("PUT", SIBLINGS, value);
+  }
+
   private String context() throws Exception {
-    ok("PUT", SIBLINGS, "\"unread\"");
+    replaceSiblings("\"unread\"");
     String code = code(send("PUT", SIBLINGS, "1", "X-Causal-Context", context));
     assertThat(ok("GET", SIBLINGS, "").body())
         .as("a context replaces only what it has seen")

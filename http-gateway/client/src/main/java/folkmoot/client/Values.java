@@ -88,7 +88,7 @@ record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
   <T> T read(String json, ValueType<T> as) {
     try {
       if (isDefault()) return readWithoutCoercion(json, as);
-      return as.type().equals(JsonNode.class) ? readTree(json) : readExactly(json, as);
+      return as.type().equals(JsonNode.class) ? readTree(json, as) : readExactly(json, as);
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
@@ -106,9 +106,9 @@ record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
   }
 
   /** The mapper of a user sets the limits of the parser, but would round long fractions. */
-  private <T> T readTree(String json) throws JsonProcessingException {
+  private <T> T readTree(String json, ValueType<T> as) throws JsonProcessingException {
     try (JsonParser parser = mapper.createParser(json)) {
-      return ValueJson.MAPPER.readerFor(JsonNode.class).readValue(parser);
+      return ValueJson.MAPPER.reader().forType(as.type()).readValue(parser);
     } catch (JsonProcessingException malformed) {
       throw malformed;
     } catch (IOException impossible) {
