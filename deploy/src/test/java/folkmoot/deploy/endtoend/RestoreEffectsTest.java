@@ -19,14 +19,13 @@ import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,13 +83,16 @@ class RestoreEffectsTest {
     return shell;
   }
 
-  private static Optional<String> warningOfMailer(EmbeddedNode node, String stream)
-      throws IOException {
+  private static int statusOfMailer(EmbeddedNode node, String stream) throws IOException {
     String path = ("/v1/streams/" + stream + "/subscribe?consumer=mailer").replace("//", "/");
-    URLConnection connection =
-        URI.create(GrowingData.url(node.httpPort()) + path).toURL().openConnection();
-    connection.getInputStream().close();
-    return Optional.ofNullable(connection.getHeaderField("Warning"));
+    var connection =
+        (HttpURLConnection)
+            URI.create(GrowingData.url(node.httpPort()) + path).toURL().openConnection();
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
   }
 
   private static AutoCloseable consume(EmbeddedNode node, List<Long> amounts) {
@@ -117,7 +119,7 @@ class RestoreEffectsTest {
       node.client().keyspace("default").stream("orders")
           .append(0, List.of(new NewEvent("a", 1)))
           .join();
-      assertThat(warningOfMailer(node, "orders")).isEmpty();
+      assertThat(statusOfMailer(node, "orders")).isEqualTo(200);
       node.client().call("PUT", "/v1/consumers/mailer", "{\"position\":1}").join();
       moot(node, 0, "backup", file);
     }
@@ -128,7 +130,7 @@ class RestoreEffectsTest {
           "the consumer has its lock",
           () -> !node.client().call("GET", "/v1/locks", "").join().get("locks").isEmpty());
       node.client().call("PUT", "/v1/consumers/other", "{\"position\":0}").join();
-      assertThat(warningOfMailer(node, "refunds")).isEmpty();
+      assertThat(statusOfMailer(node, "refunds")).isEqualTo(200);
 
       Shell restore = moot(node, 0, "restore", file);
 
@@ -137,7 +139,8 @@ class RestoreEffectsTest {
           .containsPattern("consumers of _services go back.*mailer");
       Poll.until("the report has the next event", () -> amounts.contains(2L));
       assertThat(amounts).containsOnly(2L);
-      assertThat(warningOfMailer(node, "")).get().asString().contains("the stream orders");
+      assertThat(statusOfMailer(node, "refunds")).isEqualTo(409);
+      assertThat(statusOfMailer(node, "orders")).isEqualTo(200);
     }
   }
 
@@ -309,8 +312,8 @@ class RestoreEffectsTest {
             .contains("\"value\":1");
       for (String list :
           List.of("list shop custmer", "calls shop --type=custmer", "parked shop --type=custmer"))
-        assertThat(moot(node, 0, ("entity " + list).split(" ", -1)).err())
-            .contains("has the type custmer");
+        assertThat(moot(node, 3, ("entity " + list).split(" ", -1)).err())
+            .contains("has the entity type custmer");
       assertThat(moot(node, 2, "put", "a", "1", "--key", "two words").err())
           .contains("visible ASCII");
     }
