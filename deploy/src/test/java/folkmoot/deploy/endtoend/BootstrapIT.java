@@ -108,7 +108,11 @@ class BootstrapIT {
 
   private static void servesWithoutAVote(InProcessNode wiped) {
     Poll.untilAsserted(() ->
-        assertThat(Http.get(wiped.port(), "/key/kept").json().path("servedBy").asText())
+        assertThat(
+                Http.get(wiped.port(), "/key/kept?consistency=eventual")
+                    .json()
+                    .path("servedBy")
+                    .asText())
             .isEqualTo(wiped.id()));
     List<InProcessNode> voters = nodes.stream().filter(node -> node != wiped).toList();
     long term = number(voters.get(0), "term");
