@@ -261,7 +261,8 @@ class EmbeddedNodeTest {
     Nodes.builder(data, "").start().close();
     assertThat(all).map(EmbeddedNodeTest::mode).containsOnly("700");
 
-    for (Path each : all) Files.setAttribute(each, "unix:mode", each == all.get(0) ? 01777 : 0755);
+    for (Path each : all)
+      Files.setAttribute(each, "unix:mode", each.equals(all.get(0)) ? 01777 : 0755);
     Nodes.builder(data, "").start().close();
     assertThat(all).map(EmbeddedNodeTest::mode).containsExactly("1777", "700", "700", "700");
   }

@@ -238,7 +238,7 @@ class RepeatedCallsTest {
               "PUT /v1/locks/a {'owner':'ann','ttlMs':600000,'data':%s}",
               "POST /v1/streams/a/events {'expectedVersion':'any','events':[{'type':'a','data':%s}]}",
               "PUT /key/b %s")) {
-        String[] words = request.split(" ");
+        String[] words = request.split(" ", -1);
         List<HttpResponse<String>> answers =
             Stream.of("{'a':1,'b':2}", "{ 'b': 2, 'a': 1 }", "{'a':2,'b':1}")
                 .map(value -> words[2].formatted(value).replace('\'', '"'))
@@ -261,7 +261,7 @@ class RepeatedCallsTest {
               "POST entity-pause",
               "PUT feeds/account/mailer?reset=now",
               "DELETE entity-types/account/pin")) {
-        String[] words = request.split(" ");
+        String[] words = request.split(" ", -1);
         String path = "/v1/keyspaces/bank/" + words[1];
         assertThat(Nodes.send(node, words[0], path, "", KEY, "mine").body())
             .contains("not_offered", KEY);

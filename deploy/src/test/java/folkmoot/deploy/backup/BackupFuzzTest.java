@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupFuzzTest {
   private static final String MANIFEST =
       """
-      {"format":1,"createdAt":"today","leftOut":["pow"],"keyspaces":[{"name":"shop","kind":"%s",
+      {"format":1,"createdAt":"today","leftOut":["pow"],"keyspaces":[{"name":"shop","kind":"KIND",
       "settings":{"strategy":"raft"},"partitions":[{"group":"g","index":9,"records":2,"absent":["n"]}]}]}
       """;
   private static final String LINES =
@@ -42,7 +42,7 @@ class BackupFuzzTest {
   static List<byte[]> seeds() throws IOException {
     List<byte[]> seeds = new ArrayList<>();
     for (ExportKind kind : ExportKind.values())
-      seeds.add((MANIFEST.formatted(kind) + "\0" + LINES).getBytes(UTF_8));
+      seeds.add((MANIFEST.replace("KIND", kind.toString()) + "\0" + LINES).getBytes(UTF_8));
     seeds.add(zip(seeds.get(0)));
     return seeds;
   }

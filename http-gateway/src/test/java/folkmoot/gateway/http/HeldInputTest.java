@@ -126,11 +126,11 @@ class HeldInputTest {
   @ParameterizedTest(name = "the client leaves: {0}")
   @ValueSource(booleans = {true, false})
   void linesThatWaitCountAfterTheHeadOfTheAnswer(boolean leaves) throws IOException {
-    String line =
-        "{\"id\":%d,\"method\":\"PUT\",\"path\":\"/key/!silence\",\"body\":\"\\\"%s\\\"\"}\n";
     String lines =
         IntStream.range(0, 256)
-            .mapToObj(id -> line.formatted(id, "x".repeat(1000)))
+            .mapToObj(id ->
+                "{\"id\":%d,\"method\":\"PUT\",\"path\":\"/key/!silence\",\"body\":\"\\\"%s\\\"\"}\n"
+                    .formatted(id, "x".repeat(1000)))
             .collect(Collectors.joining());
     HeapAccount bodies = door.heap.account(Share.REQUEST_BODIES);
     door.stopTheClock();

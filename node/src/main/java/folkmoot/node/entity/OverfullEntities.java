@@ -1,6 +1,7 @@
 package folkmoot.node.entity;
 
 import folkmoot.protocol.entity.EntityId;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -32,13 +33,13 @@ final class OverfullEntities {
 
   /** Returns those of the keyspace that this group belongs to. */
   Set<EntityId> beside(String group) {
-    if (untilNanos.isEmpty()) return Set.of();
+    if (untilNanos.isEmpty()) return Collections.emptySet();
     forgetExpired();
     String first = EntityNode.sibling(group, 0);
     Set<EntityId> entities = new HashSet<>();
     for (Mailbox.Address address : untilNanos.keySet())
       if (EntityNode.sibling(address.group(), 0).equals(first)) entities.add(address.entity());
-    return entities;
+    return Collections.unmodifiableSet(entities);
   }
 
   private void forgetExpired() {

@@ -57,7 +57,7 @@ public final class Misspellings {
         && one.charAt(one.length() - 1 - end) == other.charAt(other.length() - 1 - end)) end++;
     String first = one.substring(start, one.length() - end);
     String second = other.substring(start, other.length() - end);
-    return first.length() <= 1 && second.length() <= 1
-        || first.length() == 2 && second.equals(first.substring(1) + first.charAt(0));
+    return (first.length() <= 1 && second.length() <= 1)
+        || (first.length() == 2 && second.equals(first.substring(1) + first.charAt(0)));
   }
 }

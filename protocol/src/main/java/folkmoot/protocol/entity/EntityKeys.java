@@ -143,7 +143,7 @@ public final class EntityKeys {
     if (!item.key().startsWith(KeyKind.EVENT.prefix + CALLS))
       return Due.ofEvent(item, Message::decode);
     Call call = Call.decode(StreamEvent.of(item).data());
-    Due unused = Due.ofEvent(item, data -> call.onFailure());
+    Due _ = Due.ofEvent(item, data -> call.onFailure());
     return call;
   }
 

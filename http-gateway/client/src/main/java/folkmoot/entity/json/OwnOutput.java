@@ -89,7 +89,7 @@ final class OwnOutput extends BeanDeserializerModifier {
         return key == null ? whole : key;
       }
 
-      /** Returns the key that prints as this text, or null. */
+      // Returns the key that prints as this text, or null.
       private Object unwrapped(
           String text, String before, String after, DeserializationContext context)
           throws IOException {

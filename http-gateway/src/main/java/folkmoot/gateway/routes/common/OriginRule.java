@@ -61,7 +61,7 @@ public final class OriginRule {
     Page page = request.page().get();
     Optional<WebOrigin> origin = WebOrigin.parse(page.origin());
     if (origin.filter(it -> origins.write().contains(it) || isOfNode(it, page)).isPresent()) return;
-    boolean mayUseData = hasTokens || origin.isPresent() && origin.equals(reader);
+    boolean mayUseData = hasTokens || (origin.isPresent() && origin.equals(reader));
     if (mayUseData && !needsNamedPage(request, page)) return;
     throw refuse(
         request,

@@ -235,7 +235,7 @@ final class Applications {
   private static boolean asksTheSame(Keyed first, Keyed again) {
     boolean hasBytes = first.request().high() == again.request().high();
     boolean hasContent = first.request().low() == again.request().low();
-    return first.lasts() || again.lasts() ? hasBytes || hasContent : hasBytes && hasContent;
+    return (first.lasts() || again.lasts()) ? (hasBytes || hasContent) : (hasBytes && hasContent);
   }
 
   private void judge(Keyed keyed, LogEntry entry, Outcome outcome) {
