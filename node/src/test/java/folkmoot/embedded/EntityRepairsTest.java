@@ -199,6 +199,7 @@ class EntityRepairsTest {
         builder(0, "pay")
             .entities(
                 JOB.index("status", Job::status),
+                type("page"),
                 type("paged"),
                 type("slow"),
                 type("newer").version(2),
@@ -381,7 +382,8 @@ class EntityRepairsTest {
         .extracting(call -> call.get("type").asText())
         .containsExactlyInAnyOrder("paged", "paged", "paged", "job");
     assertThat(allCalls(keyspace, "&type=paged&entity=a")).hasSize(3);
-    assertRefused(get(keyspace, "calls?type=page"), 404, "entity_type_not_found");
+    assertThat(allCalls(keyspace, "&type=page")).isEmpty();
+    assertRefused(get(keyspace, "calls?type=pag"), 404, "entity_type_not_found");
     awaitDetails(
         keyspace, "a", "/calls/0/lastError", "java.lang.IllegalStateException: it is down");
     String cursor = get(keyspace, "calls?type=paged&limit=1").json().get("cursor").asText();

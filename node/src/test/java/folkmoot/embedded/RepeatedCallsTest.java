@@ -258,15 +258,13 @@ class RepeatedCallsTest {
       within(node.client().createKeyspace("bank", Map.of("content", "entities")));
       for (String request :
           List.of(
-              "POST entity-pause",
-              "PUT feeds/account/mailer?reset=now",
-              "DELETE entity-types/account/pin")) {
+              "POST entity-pause", "PUT feeds/account/mailer", "DELETE entity-types/account/pin")) {
         String[] words = request.split(" ", -1);
         String path = "/v1/keyspaces/bank/" + words[1];
         assertThat(Nodes.send(node, words[0], path, "", KEY, "mine").body())
             .contains("not_offered", KEY);
-        assertThat(Nodes.send(node, words[0], path, "", KEY, "moot~1").body())
-            .doesNotContain("not_offered");
+        var answer = Nodes.send(node, words[0], path, "", KEY, "moot~" + words[0]);
+        assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201);
       }
     }
   }
