@@ -2541,6 +2541,7 @@ paths:
       - { $ref: "#/components/parameters/timeout" }
     put:
       summary: Store the last number that a consumer has processed.
+      description: A number beyond the last event that the consumer follows gets 409 ahead_of_stream, unless it is a reset.
       operationId: storeConsumer
       tags: [services]
       parameters:

@@ -273,6 +273,19 @@ class MissedEventsTest {
   }
 
   @Test
+  void aConsumerCannotCommitAnEventThatDoesNotExistYet() {
+    filled(node.client().keyspace("default").stream("parcels"), 4);
+    String path = "/v1/consumers/courier";
+    Nodes.send(node, "HEAD", "/v1/streams/parcels/subscribe?consumer=courier", "");
+
+    var refusal = Nodes.send(node, "PUT", path, "{\"position\":5}");
+
+    assertThat(refusal.statusCode()).isEqualTo(409);
+    assertThat(refusal.body()).contains("ahead_of_stream", "the stream parcels", "\"last\":4");
+    assertThat(Nodes.send(node, "PUT", path, "{\"position\":4}").body()).contains("\"position\":4");
+  }
+
+  @Test
   void aConsumerFollowsNoOtherStreamUntilItIsReset() {
     for (String id : List.of("orders", "refunds"))
       filled(node.client().keyspace("default").stream(id), 8);

@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.services;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Responses;
@@ -53,17 +54,23 @@ final class ConsumerRoute {
     JsonFields fields = request.fields(text, "invalid_consumer", "position", "reset");
     long position = fields.number("position", 0, ServiceQuery.MAX_NUMBER);
     String key = StreamKeys.consumer(name);
+    boolean resets = fields.flag("reset");
     Transaction store =
-        fields.flag("reset")
+        resets
             ? always(
                 new Step.Put(key, Counters.encode(position)),
                 new Step.Delete(StreamKeys.followed(name)),
                 new Step.Get(key))
             : StreamRule.STANDARD.advance(name, position);
-    return request.write(
-        store,
-        Idempotency.of(request.info(), "consumer", name, text),
-        ran -> shown(request, name, ran.results().getLast().value()));
+    Continuation<Long> write =
+        _ ->
+            request.write(
+                store,
+                Idempotency.of(request.info(), "consumer", name, text),
+                ran -> shown(request, name, ran.results().getLast().value()));
+    return resets
+        ? write.apply(position)
+        : FollowedStream.requireReached(request, name, position, ReadLevel.EVENTUAL, write);
   }
 
   private static Transaction always(Step... steps) {
