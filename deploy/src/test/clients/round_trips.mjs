@@ -6,7 +6,14 @@ import { Folkmoot } from '../../main/dist/share/clients/folkmoot.mjs';
 
 const [url, prefix, seed, count] = process.argv.slice(2);
 const TEXTS = ['', 'a', 'null', '1', '"\\\n\0', 'größe😀', '\ud800', '__proto__', '1234567890123456789'];
-const FLAWS = [[undefined], () => 1, Symbol('a'), /a/, new Error('a'), new Uint8Array(1), new Date(NaN), NaN];
+class Wallet {
+  #balance = 5;
+
+  get balance() {
+    return this.#balance;
+  }
+}
+const FLAWS = [new Wallet(), [undefined], () => 1, Symbol('a'), /a/, new Error('a'), new Uint8Array(1), new Date(NaN), NaN];
 
 let draws = 0;
 const bytes = () => createHash('sha256').update(`${seed} ${draws++}`).digest();
@@ -31,6 +38,7 @@ function sound(depth) {
   return oneOf([null, true, oneOf(TEXTS), -0, Number.isFinite(double) ? double : 0.1, large, -large, Number(large)]);
 }
 
+assert.throws(() => new Folkmoot([url], { keySpace: 'shop' }), /keySpace is none of the options/);
 const store = new Folkmoot([url], { timeoutMs: 120_000 });
 for (let number = 0; number < Number(count); number++) {
   await store.put(`${prefix}/copy/${number}`, (await store.get(`${prefix}/original/${number}`)).json.value);

@@ -47,7 +47,9 @@ export class Folkmoot {
   #minute;
 
   /** `ca` names a PEM file. CRDT and quorum keyspaces need `idempotencyKeys: false`. */
-  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true } = {}) {
+  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true, ...unknown } = {}) {
+    for (const name of Object.keys(unknown))
+      throw new TypeError(`${name} is none of the options keyspace, token, ca, timeoutMs and idempotencyKeys`);
     if (!Array.isArray(urls) || urls.length === 0) throw new TypeError('urls must be an array with at least one URL');
     if (token && !/^[!-~]+$/.test(token.trim())) throw new TypeError('A token must have only visible ASCII characters');
     if (ca && !urls.some((url) => String(url).startsWith('https://')))
@@ -361,7 +363,9 @@ function toJson(value) {
       (kind === 'Number' && !Number.isFinite(part)) ||
       (kind === 'Undefined' && Array.isArray(this)) ||
       (kind === 'Null' && this[name] instanceof Date);
-    if (isLost) throw new TypeError(`JSON has no form for the ${kind} at '${name}'`);
+    if (isLost) throw new TypeError(`JSON has no form for the ${kind === 'Null' ? 'invalid Date' : kind} at '${name}'`);
+    if (kind === 'Object' && inheritsGetter(part))
+      throw new TypeError(`JSON would leave out the getters of the object at '${name}': give its class a toJSON`);
     if (kind === 'BigInt') return JSON.rawJSON(`${part}`);
     if (Object.is(part, -0)) return JSON.rawJSON('-0');
     // Without an exponent, a large double would come back as a BigInt.
@@ -369,6 +373,12 @@ function toJson(value) {
   });
   if (text === undefined) throw new TypeError('A value must have a form in JSON');
   return text;
+}
+
+function inheritsGetter(object) {
+  const parent = Object.getPrototypeOf(object);
+  if (parent === null || Object.getPrototypeOf(parent) === null) return false;
+  return Object.values(Object.getOwnPropertyDescriptors(parent)).some(({ get }) => get) || inheritsGetter(parent);
 }
 
 function encode(text) {

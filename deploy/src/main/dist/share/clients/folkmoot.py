@@ -216,6 +216,8 @@ class Folkmoot:
                 logging.getLogger("folkmoot").warning("%s", sentence)
 
     def _path(self, key):
+        if not isinstance(key, (str, bytes)):
+            raise TypeError(f"A key must be text, not {key!r}")
         return f"{self._keyspace}/keys/{quote(key, safe='')}"
 
     def _unless_missing(self, method, key, query, headers):
@@ -395,7 +397,7 @@ def _digits(part: object) -> str:
     """Takes only a Decimal that comes back equal, as each does that the client has read."""
     if isinstance(part, decimal.Decimal) and part.is_finite() and _parse(str(part).encode()) == part:
         return str(part)
-    raise TypeError(f"JSON would not give this {type(part).__name__} back: convert it to a str, a float or a list")
+    raise TypeError(f"JSON would not give this {type(part).__name__} back: convert it to a str, a list, or a float if it may be rounded")
 
 
 def _require_text_keys(value: object) -> None:

@@ -346,7 +346,21 @@ class FaithfulValuesTest {
         Arguments.of(
             new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
         Arguments.of(new Any(Map.of(1, "a")), "Any.value has a key that is a java.lang.Integer"),
+        Arguments.of(new Patch(Optional.empty()), "Patch.name is Optional.empty and comes back"),
+        Arguments.of(new Extra(Optional.empty()), "Extra.data is Optional.empty and comes back"),
         Arguments.of(new Any(new Sku("a")), "Any.value is a "));
+  }
+
+  record Patch(Optional<Optional<String>> name) {}
+
+  record Extra(Optional<JsonNode> data) {}
+
+  @Test
+  void keysOfAMapThatAreWrittenAlikeAreRefused() {
+    assertThatThrownBy(() -> KEYS.write(List.of(Map.of(1, "number", "1", "text"))))
+        .hasMessageContaining("two keys that JSON writes as the same text");
+    assertThat(KEYS.write(new TreeMap<>(Map.of(1, "a", 2, "b"))))
+        .isEqualTo("{\"1\":\"a\",\"2\":\"b\"}");
   }
 
   @ParameterizedTest

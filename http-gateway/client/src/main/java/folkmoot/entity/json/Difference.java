@@ -126,7 +126,9 @@ record Difference(String path, String what) {
       if (given instanceof JsonNode tree && read instanceof JsonNode other)
         return tree.equals(Search::compareScalars, other) ? null : ofValues(given, read);
       if (given instanceof Optional<?> some && read instanceof Optional<?> other)
-        return compare(some.orElse(null), other.orElse(null));
+        return some.isPresent() != other.isPresent()
+            ? ofValues(given, read)
+            : compare(some.orElse(null), other.orElse(null));
       Difference lost = lostByContainer(given, read);
       if (lost != null) return lost;
       if (given instanceof Map<?, ?> map && read instanceof Map<?, ?> other)

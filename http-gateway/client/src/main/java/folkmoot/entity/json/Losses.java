@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,6 +193,7 @@ public final class Losses {
 
   /** A key is written as text, from which a class of the user may not be rebuilt. */
   private void searchKeys(Map<?, ?> map) throws IOException {
+    if (map.keySet().stream().anyMatch(key -> !(key instanceof String))) refuseEqualTexts(map);
     for (Object key : map.keySet()) {
       if (key == null || key instanceof Enum || Shape.isOfTheJdk(key.getClass())) continue;
       Map<?, ?> one = Collections.singletonMap(key, true);
@@ -202,6 +204,15 @@ public final class Losses {
         throw new UnfaithfulValue(map.getClass(), Difference.unreadable(failure));
       }
     }
+  }
+
+  /** The keys 1 and "1" would become one. */
+  private void refuseEqualTexts(Map<?, ?> map) throws IOException {
+    Map<Object, Boolean> keys = new IdentityHashMap<>();
+    for (Object key : map.keySet()) keys.put(key, true);
+    if (mapper.readTree(mapper.writeValueAsBytes(keys)).size() < keys.size())
+      throw new UnfaithfulValue(
+          map.getClass(), Difference.here("has two keys that JSON writes as the same text"));
   }
 
   private void searchFields(Object value, Plan plan) throws IOException {
