@@ -128,6 +128,7 @@ keep_caller() {
 
 # Exports PLUGINS_DIR as an absolute path, since `moot up` starts each node in a folder of its own.
 set_plugins_dir() {
+  [ -n "${PLUGINS_DIR:-}" ] || [ -d "$home/lib/plugins" ] || return 0
   PLUGINS_DIR=${PLUGINS_DIR:-$home/lib/plugins}
   case $PLUGINS_DIR in /*) ;; *) PLUGINS_DIR=$PWD/$PLUGINS_DIR ;; esac
   export PLUGINS_DIR

@@ -152,6 +152,7 @@ public final class ArchivedPoints {
   private void replay(
       ArchivePoint point, Backup.Options options, StateStores stores, BackupWriter writer)
       throws IOException {
+    options.requireWithoutAmong(point.catalog().keyspaces().keySet());
     List<String> chosen = options.keyspaces();
     Map<String, Keyspace> wanted = new TreeMap<>(point.catalog().keyspaces());
     if (!chosen.isEmpty()) wanted.keySet().retainAll(chosen);

@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -55,7 +56,15 @@ public final class Backup {
    * @param cuts each keyspace with several logs must be read from a cut
    */
   public record Options(
-      List<String> keyspaces, List<String> without, boolean compresses, boolean cuts) {}
+      List<String> keyspaces, List<String> without, boolean compresses, boolean cuts) {
+    /** A misspelled name would put a keyspace into the file that the user wants left out. */
+    void requireWithoutAmong(Set<String> known) {
+      for (String name : without)
+        if (!known.contains(name))
+          throw Failure.usage(
+              "--without " + name + ": there is no such keyspace, so correct or remove the name");
+    }
+  }
 
   private final Gaps gaps = new Gaps();
   private final ClusterAccess cluster;
@@ -140,6 +149,7 @@ public final class Backup {
     List<String> chosen = options.keyspaces();
     String began = Instant.ofEpochMilli(System.currentTimeMillis()).toString();
     Map<String, JsonNode> known = chosen.size() == 1 ? Map.of() : cluster.keyspaces();
+    options.requireWithoutAmong(known.keySet());
     SortedSet<String> names =
         new TreeSet<>(
             Comparator.comparing((String name) -> rank(name, known)).thenComparing(name -> name));

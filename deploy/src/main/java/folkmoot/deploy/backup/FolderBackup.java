@@ -58,6 +58,7 @@ public final class FolderBackup {
 
   private static void all(Catalog catalog, Backup.Options options, CatalogBackup backup)
       throws IOException {
+    options.requireWithoutAmong(catalog.keyspaces().keySet());
     List<String> chosen = options.keyspaces();
     Instant began = Instant.ofEpochMilli(System.currentTimeMillis());
     SortedSet<String> names = new TreeSet<>(chosen);

@@ -120,8 +120,7 @@ class BackupCommandTest {
   @CsvSource({
     "copy, --without chain, shop was read without node-3, 7",
     "cut, --without chain --retry-for 1, shop is not of one instant, 7",
-    "plug-in, '', chain is left out, 0",
-    "plug-in, --without chian, --without chain, 0"
+    "plug-in, '', chain is left out, 0"
   })
   void anIncompleteBackupFailsAndReplacesNothing(
       String fault, String options, String gap, int codeForShop) throws IOException {
@@ -145,6 +144,13 @@ class BackupCommandTest {
     script(fault);
     assertThat(moot("backup FILE --allow-gaps " + options)).isZero();
     assertThat(moot("restore FILE --check")).as("the file still names its gaps").isEqualTo(7);
+  }
+
+  @Test
+  void aMisspelledNameInWithoutIsRefused() {
+    assertThat(moot("backup FILE --without chain,shpo")).isEqualTo(2);
+    assertThat(shell.err()).contains("--without shpo: there is no such keyspace");
+    assertThat(folder).isEmptyDirectory();
   }
 
   @Test

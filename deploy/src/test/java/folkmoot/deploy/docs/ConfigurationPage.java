@@ -67,14 +67,14 @@ final class ConfigurationPage {
         """
         # Configuration
 
-        A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. Some ranges depend on other keys; they are shown for the default values.
+        A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. An empty variable counts as not set. Some ranges depend on other keys; they are shown for the default values.
 
         A node refuses a setting that cannot take effect. It then ends with one line and the exit code 2, and an embedded node throws. These are refused:
 
         - a value that is not allowed, such as a fraction for a count;
         - an unknown key, and a known one whose prefix is missing or misspelled;
         - a key that the others leave without effect, such as `archive.keep` without `archive.target`, or `peers` beside `join`;
-        - an environment variable that differs from one of ours by one letter, by two swapped ones, or by the prefix `FOLKMOOT_`, such as `ACCES_FILE`. Names with a digit pass, and so do `NODE_IP`, `CHOST`, `HOSTS`, `PORTS` and the variables that Kubernetes sets for Services.
+        - an environment variable that differs from one of ours by one letter, by two swapped ones, or by the prefix `FOLKMOOT_`, such as `ACCES_FILE`. The same holds for a name of several words in another case, such as `access_file`, except for those of AWS. Names with a digit pass, and so do `NODE_IP`, `CHOST`, `HOSTS`, `PORTS` and the variables that Kubernetes sets for Services.
 
         For a local cluster, `moot up` sets the addresses, and `MOOT_NODE_OPTS` passes on system properties ([command line](cli.md)). The launcher itself reads `MEMORY_LIMIT`, `SMALL_NODE` and `JAVA_OPTS`, which [size the heap](sizing.md#memory-and-cores).
 

@@ -67,6 +67,7 @@ class NodeExitIT {
         "WRITE_QUORUM | 4                       | from 1 to 3",
         "READ_QUORUM  | none                    | from 1 to 3",
         "REGION       | Übersee                 | letters, digits",
+        "PLUGINS_DIR  | /dev/null/plugins       | a folder that exists",
         "MAX_FORMAT   | 19                      | from 20 to 1000",
         "DATA_DIR     | /dev/null/data          | /dev/null is not a folder",
         "DATA_DIR     | /proc/nope              | the data folder /proc/nope cannot be used",

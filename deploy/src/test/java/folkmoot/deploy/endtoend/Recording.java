@@ -120,7 +120,8 @@ record Recording(
     settings.put("folkmoot.http-port", "" + (firstPort + number - 1));
     settings.put("folkmoot.peers", peers);
     settings.put("folkmoot.data-dir", folder.resolve("node-" + number).toString());
-    settings.put("folkmoot.plugins-dir", folder.resolve("plugins").toString());
+    Path plugins = folder.resolve("plugins");
+    if (Files.isDirectory(plugins)) settings.put("folkmoot.plugins-dir", plugins.toString());
     settings.put("folkmoot.faults.enabled", "true");
     settings.put("folkmoot.journal.segment-bytes", "1MiB");
     settings.put("folkmoot.crdt.value-bytes", "1KiB");

@@ -214,7 +214,8 @@ class StoreTest {
     assertThat(put.statusCode()).isEqualTo(503);
     assertThat(put.body())
         .isEqualTo(
-            "{\"error\":\"No leader\",\"code\":\"no_leader\",\"currentRole\":\"candidate\","
+            "{\"error\":\"No leader: an election is under way, or this node reaches too few replicas."
+                + " Try again, or ask another node\",\"code\":\"no_leader\",\"currentRole\":\"candidate\","
                 + "\"leaderId\":null,\"outcome\":\"not_applied\"}");
   }
 

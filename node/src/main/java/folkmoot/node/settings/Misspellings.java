@@ -37,7 +37,9 @@ public final class Misspellings {
               || OF_OTHERS.matcher(name).matches()
               || value.startsWith("tcp://")) return;
           for (String known : VARIABLES)
-            if (name.equals("FOLKMOOT_" + known) || areClose(name, known))
+            if (name.equals("FOLKMOOT_" + known)
+                || areClose(name, known)
+                || differInCase(name, known))
               throw new IllegalArgumentException(
                   "the variable "
                       + name
@@ -45,6 +47,11 @@ public final class Misspellings {
                       + known
                       + ", and otherwise rename or unset it");
         });
+  }
+
+  /** Other programs use single words and the names of AWS in lower case. */
+  private static boolean differInCase(String name, String known) {
+    return name.equalsIgnoreCase(known) && known.contains("_") && !known.startsWith("AWS_");
   }
 
   /** Tells whether two names differ by at most one letter, or by two that are swapped. */

@@ -22,6 +22,7 @@ import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.monitor.Thresholds;
+import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,6 +89,9 @@ public record NodeSettings(
   static NodeSettings read(Config config, Machine machine) {
     Config folkmoot = config.getConfig("folkmoot");
     NodeAddresses where = NodeAddresses.read(folkmoot, machine);
+    Setting plugins = Setting.of(folkmoot, "plugins-dir", "PLUGINS_DIR");
+    if (plugins.isGiven() && !new File(plugins.text()).isDirectory())
+      throw plugins.refused("allowed is a folder that exists");
     return new NodeSettings(
         where,
         writeQuorum(folkmoot, where),

@@ -61,6 +61,7 @@ class UnusedSettingsTest {
     "ACCES_FILE, ACCESS_FILE",
     "ACCESS_FILES, ACCESS_FILE",
     "ACCESS-FILE, ACCESS_FILE",
+    "access_file, ACCESS_FILE",
     "DATA_DRI, DATA_DIR",
     "JION, JOIN",
     "PEER, PEERS",
@@ -76,6 +77,8 @@ class UnusedSettingsTest {
   @CsvSource({
     "HOME, /root",
     "SMTP_HOST, a",
+    "port, 1",
+    "aws_region, a",
     "NODE_IP, 10.0.0.1",
     "PORT0, 1",
     "FOLKMOOT_PORT, tcp://10.0.0.1:4000",

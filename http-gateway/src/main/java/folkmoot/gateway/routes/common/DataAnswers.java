@@ -31,6 +31,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * that they have in common.
  */
 public final class DataAnswers {
+  private static final String NO_LEADER =
+      "No leader: an election is under way, or this node reaches too few replicas. Try again, or ask another node";
+
   private final Responses responses;
   private final SessionTokens tokens;
   private final KeyspaceCache keyspaces;
@@ -239,7 +242,7 @@ public final class DataAnswers {
       case Answer.NotTheLeader no ->
           unserved(request, "Not the leader", "not_leader", no.here(), leader(no.here()));
       case Answer.NoLeader no ->
-          unserved(request, "No leader", "no_leader", no.last(), Optional.empty());
+          unserved(request, NO_LEADER, "no_leader", no.last(), Optional.empty());
       case Answer.CannotServe no when wasDropped(request, no) ->
           responses.noKeyspace(request, request.keyspace().orElseThrow().name());
       case Answer.CannotServe no ->
