@@ -278,13 +278,8 @@ final class EntityNodes {
             new TreeSet<>(),
             Optional.empty(),
             new TreeMap<>(Map.of(KeyspaceContent.OPTION, KeyspaceContent.ENTITIES.label())));
-    for (int attempt = 0; attempt < 120 && !isCreated() && world.findings().none(); attempt++) {
-      if (cluster
-          .running(cluster.members().get(0))
-          .actors
-          .keyspaces
-          .find(Keyspace.DEFAULT)
-          .isPresent())
+    for (int attempt = 0; attempt < 120 && world.findings().none() && !isCreated(); attempt++) {
+      if (knows(cluster.members().get(0), Keyspace.DEFAULT))
         cluster.askCatalog(
             cluster.members().get(0),
             replyTo ->
@@ -304,7 +299,12 @@ final class EntityNodes {
   private boolean isCreated() {
     return cluster.members().stream()
         .filter(machine -> !cluster.isNew(machine.voter))
-        .allMatch(machine -> cluster.running(machine).actors.keyspaces.find(KEYSPACE).isPresent());
+        .allMatch(machine -> knows(machine, KEYSPACE));
+  }
+
+  /** The machine may be down, since an upgrade restarts all nodes at a time of its own. */
+  private boolean knows(SimulatedMachine machine, String keyspace) {
+    return cluster.node(machine).flatMap(node -> node.actors.keyspaces.find(keyspace)).isPresent();
   }
 
   /** Returns the partition of an entity, also while no node runs. */

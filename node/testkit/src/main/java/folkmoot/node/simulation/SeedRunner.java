@@ -34,7 +34,7 @@ public final class SeedRunner {
   private final SortedMap<Long, Simulation.Report> reports = new TreeMap<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean stopped;
-  private Throwable failure;
+  private IllegalStateException failure;
 
   private SeedRunner(
       long first, long last, Run run, Optional<Consumer<String>> trace, Listener listener) {
@@ -80,10 +80,9 @@ public final class SeedRunner {
   }
 
   private void work() {
+    long seed = next.getAndIncrement();
     try {
-      for (long seed = next.getAndIncrement();
-          seed <= last && !stopped;
-          seed = next.getAndIncrement()) {
+      for (; seed <= last && !stopped; seed = next.getAndIncrement()) {
         Simulation.Report report = run.run(seed, trace);
         synchronized (reports) {
           if (stopped) return;
@@ -93,7 +92,8 @@ public final class SeedRunner {
       }
     } catch (RuntimeException | Error broken) {
       synchronized (reports) {
-        if (failure == null) failure = broken;
+        if (failure == null)
+          failure = new IllegalStateException("the simulation of seed " + seed + " failed", broken);
       }
       stopped = true;
     }
@@ -117,7 +117,7 @@ public final class SeedRunner {
       while (thread.isAlive() && !stopped) thread.join(100);
     }
     synchronized (reports) {
-      if (failure != null) throw new IllegalStateException("a simulation failed", failure);
+      if (failure != null) throw failure;
       return new TreeMap<>(reports);
     }
   }
