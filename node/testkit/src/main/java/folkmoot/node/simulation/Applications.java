@@ -17,6 +17,7 @@ import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StoreCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -62,6 +63,9 @@ final class Applications {
   /** The times until which the keys that can be pushed out were to be kept. */
   private final List<Long> keptUntil = new ArrayList<>();
 
+  /** Has the same for the keys of callers, and for the others. */
+  private final Map<Boolean, List<Long>> shares = new TreeMap<>();
+
   private SplitCommand split = SplitCommand.NONE;
   private long nowMillis;
   private long highestStamp;
@@ -85,6 +89,7 @@ final class Applications {
     lasting.addAll(parent.lasting);
     ofCallers.addAll(parent.ofCallers);
     keptUntil.addAll(parent.keptUntil);
+    parent.shares.forEach((isOfCaller, share) -> shares.put(isOfCaller, new ArrayList<>(share)));
     nowMillis = parent.nowMillis;
     highestStamp = parent.highestStamp;
   }
@@ -312,6 +317,7 @@ final class Applications {
       lasting.add(entry.index());
     } else {
       keptUntil.add(nowMillis + keyed.keeping().millis());
+      shares.computeIfAbsent(keyed.isOfCaller(), _ -> new ArrayList<>()).add(keptUntil.getLast());
       if (keyed.isOfCaller()) ofCallers.add(entry.index());
     }
     byName.put(
@@ -348,13 +354,18 @@ final class Applications {
 
   /**
    * A key goes at the end of its time, or when a full table of newer ones has come. One that is
-   * kept longer, since its leader doubted the time of the log, is younger by as much.
+   * kept longer, since its leader doubted the time of the log, is younger by as much. If that is
+   * the oldest key of a full share, so are all that came after it.
    */
   private boolean mayBeForgotten(Keyed keyed, Answered known) {
     Keeping keeping = keyed.keeping();
     if (mustBeRemembered(keyed, known)) return false;
     return keyed.ageMillis().filter(age -> age >= keeping.millis()).isPresent()
         || keptUntil.stream().filter(until -> isWithinAge(keyed, until - keeping.millis())).count()
-            >= keeping.most();
+            >= keeping.most()
+        || shares.values().stream()
+            .filter(share -> share.size() >= keeping.most())
+            .map(share -> share.get(share.size() - keeping.most()))
+            .anyMatch(until -> isWithinAge(keyed, until - keeping.millis()));
   }
 }

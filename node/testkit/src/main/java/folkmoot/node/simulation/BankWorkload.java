@@ -528,6 +528,7 @@ final class BankWorkload implements Workload {
       if (!(taken.input() instanceof Asked) || taken.effects().status() != Receipt.REPLIED)
         continue;
       Message asked = taken.input().message();
+      if (!asked.to().type().equals(SimulatedBank.NAME)) continue;
       if (asked.command().equals("Deposit")) paid += SimulatedBank.field(asked.body(), "amount");
       if (asked.command().startsWith(Repairs.SET)) paid++;
     }

@@ -11,6 +11,7 @@ import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.Collection;
 import java.util.HashMap;
@@ -105,10 +106,11 @@ final class CallJudge {
     if (call.name().isPresent()
         && !before.activities().containsValue(StoredEntity.Answers.of(call))) return;
     // An answer that has waited in the inbox has lost the time of its call, and may be of any host.
+    // The majority may have corrected the time of a node between its decision and its turn.
     boolean isLate =
         StreamKeys.streamOf(result.key()).startsWith(EntityKeys.INBOXES)
             ? turn.clocks().getMax() >= call.deadlineMillis(madeMillis.get(call))
-            : turn.wallMillis() >= call.deadlineMillis(result.atMillis());
+            : turn.wallMillis() + ClockRule.CLOSE_MILLIS >= call.deadlineMillis(result.atMillis());
     boolean isGivenUp =
         result
             .message()

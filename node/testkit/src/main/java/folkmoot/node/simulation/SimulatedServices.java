@@ -59,6 +59,8 @@ final class SimulatedServices implements Participants, Workload {
     if (plan.has(WorkloadKind.LOCKS)) users.add(new LockJudge(world, rules.locks()));
     if (plan.has(WorkloadKind.STREAMS)) users.add(new StreamJudge(world, rules));
     if (hasQueue) users.add(new QueueJudge(world, rules.queues()));
+    if (plan.has(WorkloadKind.CLOCK_JUMPS, WorkloadKind.WRONG_CLOCK))
+      users.add(new StretchedLeases(world));
     return this;
   }
 
@@ -74,6 +76,11 @@ final class SimulatedServices implements Participants, Workload {
   public void call(CallRequest request, Consumer<CallResult> result) {
     (request.participant().equals(StarvationJudge.PARTICIPANT) ? starvation : participant)
         .call(request, result);
+  }
+
+  @Override
+  public void settle() {
+    users.forEach(Workload::settle);
   }
 
   /** Returns what still has to happen. */
