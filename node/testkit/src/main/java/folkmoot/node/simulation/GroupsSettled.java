@@ -5,6 +5,7 @@ import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.SimulatedSystem;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.time.NodeClock;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
@@ -203,6 +204,18 @@ final class GroupsSettled {
           opened);
       return Behaviors.same();
     });
+  }
+
+  /** A jump counts at one node after the other, and meanwhile their leaderships move. */
+  List<String> ignoredJumps() {
+    return cluster.members().stream()
+        .flatMap(machine -> cluster.node(machine).stream())
+        .filter(node -> {
+          NodeClock.Offsets clocks = node.actors.clock.offsets();
+          return Math.abs(clocks.shown() - clocks.steady()) > ClockRule.JUMP_MILLIS;
+        })
+        .map(node -> "the jump of the clock of " + node.machine)
+        .toList();
   }
 
   void requireAnswers() {

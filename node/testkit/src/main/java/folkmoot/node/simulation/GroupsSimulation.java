@@ -469,6 +469,7 @@ public final class GroupsSimulation extends SimulationDriver {
     if (movesCopies() || plan.isCombined()) awaited.add(settled::unfinished);
     if (plan.isCombined()) awaited.add(() -> unserved().stream().map(Object::toString).toList());
     if (movesCopies()) awaited.add(settled::unbalanced);
+    if (plan.has(CLOCK_JUMPS) && plan.isCombined()) awaited.add(settled::ignoredJumps);
     super.settle();
     settled.beginQuiet();
     go(QUIET);
