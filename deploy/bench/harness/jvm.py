@@ -25,9 +25,10 @@ def jars(peer):
 
 
 def live_mib(pid: object) -> float:
-    """Returns what a JVM has in its heap after a collection."""
+    """Returns what a JVM has in its heap after a collection, without the gaps that the collector leaves."""
     histogram = subprocess.check_output([tool("jcmd"), str(pid), "GC.class_histogram"], text=True)
-    return int(histogram.split()[-1]) / 2**20
+    gaps = sum(int(line.split()[2]) for line in histogram.splitlines() if "jdk.internal.vm.Filler" in line)
+    return (int(histogram.split()[-1]) - gaps) / 2**20
 
 
 def run(*command):
