@@ -36,6 +36,8 @@ class ServerFilesTest {
     Set<String> expected = new TreeSet<>(DistributionFiles.variables());
     expected.addAll(List.of("JAVA_HOME", "JAVA_OPTS", "MEMORY_LIMIT", "SMALL_NODE"));
     assertThat(found.keySet()).isEqualTo(expected);
+    // This machine lacks the folder of the example, and a node refuses one that is missing.
+    found.replace("PLUGINS_DIR", FOLDER.toString());
     NodeSettings settings = DistributionFiles.settings(found);
     assertThat(settings.where().nodes()).isEqualTo(3);
     assertThat(settings.insecure()).isTrue();
