@@ -208,7 +208,7 @@ public final class Losses {
 
   /** The keys 1 and "1" would become one. */
   private void refuseEqualTexts(Map<?, ?> map) throws IOException {
-    Map<Object, Boolean> keys = new IdentityHashMap<>();
+    IdentityHashMap<Object, Boolean> keys = new IdentityHashMap<>();
     for (Object key : map.keySet()) keys.put(key, true);
     if (mapper.readTree(mapper.writeValueAsBytes(keys)).size() < keys.size())
       throw new UnfaithfulValue(
