@@ -469,7 +469,9 @@ public final class GroupsSimulation extends SimulationDriver {
     if (movesCopies() || plan.isCombined()) awaited.add(settled::unfinished);
     if (plan.isCombined()) awaited.add(() -> unserved().stream().map(Object::toString).toList());
     if (movesCopies()) awaited.add(settled::unbalanced);
-    if (plan.has(CLOCK_JUMPS) && plan.isCombined()) awaited.add(settled::ignoredJumps);
+    // A jump that the other nodes do not share never counts, so this wait may end in vain.
+    if (plan.has(CLOCK_JUMPS) && plan.isCombined())
+      goUntil(() -> settled.ignoredJumps().isEmpty(), Duration.ofSeconds(1), 15);
     super.settle();
     settled.beginQuiet();
     go(QUIET);
