@@ -21,6 +21,11 @@ class Work:
     def __init__(self, sides: dict[str, tuple[ClusterKey, Load]]) -> None:
         self.sides = sides
 
+    def seconds(self, usual: int) -> int:
+        """Among a million keys, a run must be long enough for flushes and compactions."""
+        writes_many_keys = any(load.keys >= MILLION and load.operation == "put" for _, load in self.sides.values())
+        return LONG_RUN * usual if writes_many_keys else usual
+
 
 class Shared(Work):
     """A work of the set `bundles`. Its nodes of Folkmoot stay warm from one such work to the next.
@@ -31,14 +36,16 @@ class Shared(Work):
     def __init__(self, peer: str, load: Load, warmup: float = 1) -> None:
         theirs = copy.copy(load)
         theirs.java = False  # Each peer has a client of its own.
-        super().__init__({peer: ((peer, 3, KEYS if peer == "batching" else 0), theirs),
-                          "folkmoot": (("checkout", 3, KEYS), load)})
+        keys = max(KEYS, load.keys)
+        super().__init__({peer: ((peer, 3, keys if peer == "batching" else 0), theirs),
+                          "folkmoot": (("checkout", 3, keys), load)})
         self.warmup = warmup
 
 
 def against_etcd(ours: Load, theirs: Load | None = None, nodes: int = 3) -> Work:
-    return Work({**{etcd: ((etcd, nodes, KEYS), theirs or ours) for etcd in ETCDS},
-                 "folkmoot": (("folkmoot", nodes, KEYS), ours)})
+    keys = max(KEYS, ours.keys)
+    return Work({**{etcd: ((etcd, nodes, keys), theirs or ours) for etcd in ETCDS},
+                 "folkmoot": (("folkmoot", nodes, keys), ours)})
 
 
 def against_jraft(peer: str, operation: str) -> Work:
@@ -48,6 +55,7 @@ def against_jraft(peer: str, operation: str) -> Work:
 ETCDS = ("etcd", "etcd-conda")
 KEYS = 10_000
 MILLION = 1_000_000
+LONG_RUN = 3
 PBFT = ("pbft", 4, 0)
 QUORUM = ("quorum", 3, 0)
 PACE = 2500
@@ -62,6 +70,13 @@ BUNDLES = {
     "restate": Shared("restate", Load("command", "all", keyspace="objects")),
 }
 
+# These have clusters of their own, which hold a million keys.
+MILLIONS = {
+    "client-million": Shared("batching", Load(keys=MILLION, java=True)),
+    "client-million-many": Shared("batching", Load(keys=MILLION, connections=1024, java=True)),
+    "client-million-get": Shared("batching", Load("get", keys=MILLION, java=True)),
+}
+
 # etcd is asked by gRPC. The loads by HTTP come first, so that no client of Java idles beside them.
 GRPC = {
     "grpc-put": against_etcd(Load(wire=True)),
@@ -73,10 +88,13 @@ GRPC = {
     "jetcd-get": against_etcd(Load("get", java=True)),
     "jetcd-one": against_etcd(Load(connections=1, java=True)),
     "jetcd-paced": against_etcd(Load("paced-put", connections=PACE, java=True)),
+    "jetcd-million": against_etcd(Load(keys=MILLION, java=True)),
+    "jetcd-million-get": against_etcd(Load("get", keys=MILLION, java=True)),
 }
 
 WORKS = {
     **BUNDLES,
+    **MILLIONS,
     **GRPC,
     "put": against_etcd(Load()),
     "spread": Work({"leader": (("folkmoot", 3, KEYS), Load()), "spread": (("folkmoot", 3, KEYS), Load(target="all"))}),
@@ -139,6 +157,8 @@ README = {
     "jetcd-one": ("Java client: one writer", "etcd, jetcd"),
     "jetcd-p99": ("Java client: p99 at 2 500 writes/s", "etcd, jetcd"),
     "jetcd-p999": ("Java client: p99.9 at that rate", "etcd, jetcd"),
+    "jetcd-million": ("Java client: writes, a million keys", "etcd, jetcd"),
+    "jetcd-million-get": ("Java client: reads, a million keys", "etcd, jetcd"),
     "grpc-put": ("HTTP: writes, 64 open", "etcd, gRPC"),
     "grpc-get": ("HTTP: reads, 64 open", "etcd, gRPC"),
     "grpc-one": ("HTTP: one writer", "etcd, gRPC"),
@@ -156,6 +176,9 @@ README = {
     "client": ("Java client: writes, 64 open", "SOFAJRaft"),
     "client-many": ("Java client: writes, 1 024 open", "SOFAJRaft"),
     "client-get": ("Java client: reads, 64 open", "SOFAJRaft"),
+    "client-million": ("Java client: writes, a million keys", "SOFAJRaft"),
+    "client-million-many": ("The same with 1 024 open", "SOFAJRaft"),
+    "client-million-get": ("Java client: reads, a million keys", "SOFAJRaft"),
     "entity": ("Commands to one entity", "SOFAJRaft"),
     "restate": ("Commands to entities over HTTP", "Restate"),
     "journal": ("Events of a Pekko application", "PostgreSQL"),
@@ -251,11 +274,14 @@ ROWS = [
         more=True),
     Row("jetcd-many", "the same with 1 024 calls open", "jetcd-many", rps, 2.4, 3.5, more=True),
     Row("jetcd-get", "the same for linearizable gets/s with 64 calls open", "jetcd-get", rps, 4.5, 6, more=True),
-    Row("jetcd-one", "the same for puts/s with one call open", "jetcd-one", rps, None, 1, more=True),
+    Row("jetcd-one", "the same for puts/s with one call open", "jetcd-one", rps, 0.9, 1.5, more=True),
     Row("jetcd-p99", "99th percentile latency of 2 500 such puts a second, ms", "jetcd-paced", field("p99_ms"),
         None, 1),
     Row("jetcd-p999", "their 99.9th percentile, ms", "jetcd-paced", field("p999_ms"), None, 1),
-    Row("grpc-put", "HTTP puts/s with 64 calls open, compared with gRPC", "grpc-put", rps, 0.75, 1, more=True),
+    Row("jetcd-million", "puts/s of the Java client with 64 calls open to a million keys, compared with jetcd",
+        "jetcd-million", rps, 2, 3, more=True),
+    Row("jetcd-million-get", "the same for linearizable gets/s", "jetcd-million-get", rps, 2, 4, more=True),
+    Row("grpc-put", "HTTP puts/s with 64 calls open, compared with gRPC", "grpc-put", rps, 1.15, 2, more=True),
     Row("grpc-get", "the same for linearizable gets/s", "grpc-get", rps, 1.3, 2, more=True),
     Row("grpc-one", "the same for puts/s with one call open", "grpc-one", rps, 0.55, 1, more=True),
     Row("grpc-p99", "99th percentile latency of 2 500 such puts a second, ms", "grpc-paced", field("p99_ms"), None, 1),
@@ -293,15 +319,21 @@ ROWS = [
     Row("jraft-batching-get", "the same for linearizable gets/s", "jraft-batching-get", rps, None, None, more=True,
         over="batching"),
     Row("client", "puts/s of the Java client with 64 calls open, compared with the batching client of SOFAJRaft",
-        "client", rps, 0.95, 1.5, more=True, over="batching"),
-    Row("client-many", "the same with 1 024 calls open", "client-many", rps, 0.65, 1.2, more=True, over="batching"),
-    Row("client-get", "the same for linearizable gets/s with 64 calls open", "client-get", rps, 1, 2, more=True,
+        "client", rps, 1.3, 2, more=True, over="batching"),
+    Row("client-many", "the same with 1 024 calls open", "client-many", rps, 1.2, 2, more=True, over="batching"),
+    Row("client-get", "the same for linearizable gets/s with 64 calls open", "client-get", rps, 1.8, 2.5, more=True,
         over="batching"),
     Row("client-get-many", "the same with 1 024 calls open", "client-get-many", rps, 1, 2, more=True, over="batching"),
-    Row("entity", "commands/s to one entity, compared with a counter of SOFAJRaft", "entity", rps, 0.65, 1.2,
+    Row("client-million", "puts/s of the Java client with 64 calls open to a million keys, compared with SOFAJRaft",
+        "client-million", rps, 1.2, 2, more=True, over="batching"),
+    Row("client-million-many", "the same with 1 024 calls open", "client-million-many", rps, 0.9, 1.5, more=True,
+        over="batching"),
+    Row("client-million-get", "the same for linearizable gets/s with 64 calls open", "client-million-get", rps, 1.1,
+        1.5, more=True, over="batching"),
+    Row("entity", "commands/s to one entity, compared with a counter of SOFAJRaft", "entity", rps, 1.1, 2,
         more=True, over="counter"),
     Row("journal", "events/s of a Pekko application, compared with the JDBC plug-in on PostgreSQL", "journal", rps,
-        0.72, 1.2, more=True, over="jdbc"),
+        1.05, 2, more=True, over="jdbc"),
     Row("restate", "commands/s over HTTP to 10 000 entities, compared with Restate, whose handler runs in a process of "
         "its own", "restate", rps, None, None, more=True, over="restate"),
     Row("secure", "puts/s with TLS and tokens, compared with neither", "secure", rps, 0.8, None, more=True,
@@ -324,7 +356,7 @@ ROWS = [
     Row("restore", "time of its restore into 3 new nodes, s", "backup", field("restore_s"), 2.4, 1),
     Row("cold", "puts/s in the first 30 s of new nodes, compared with nodes without the AOT cache", "cold",
         rps, 2, None, more=True, side="cache", over="plain"),
-    Row("mixed", "operations/s at the leader, half puts and half linearizable gets", "mixed", rps, 10_000, None,
+    Row("mixed", "operations/s at the leader, half puts and half linearizable gets", "mixed", rps, 10_000, 20_000,
         unit="/s", more=True, over=None),
     Row("mixed-p95", "95th percentile latency of these operations, ms", "mixed", field("p95_ms"), 100, None,
         unit=" ms", over=None),

@@ -46,10 +46,10 @@ class Judging(unittest.TestCase):
 
     def test_a_verdict_tells_how_far_the_pairs_differ_and_how_cold_a_side_was(self):
         records = [{"side": side, "rps": rps, "compiler_pct": share} for side, rps, share in
-                   (("counter", 100, 2), ("folkmoot", 70, 9), ("counter", 100, None), ("folkmoot", 110, 7))]
+                   (("counter", 100, 2), ("folkmoot", 90, 9), ("counter", 100, None), ("folkmoot", 150, 7))]
         verdict = row("entity").judge(records)
         self.assertEqual((verdict["gate_met"], verdict["goal_met"]), (True, False))
-        self.assertEqual(results.doubts(verdict), ["0.70–1.10×", "8 %"])
+        self.assertEqual(results.doubts(verdict), ["0.90–1.50×", "8 %"])
 
     def test_less_is_better_where_it_is(self):
         records = [{"side": "etcd", "p99_ms": 20.0}, {"side": "folkmoot", "p99_ms": 12.0}]
