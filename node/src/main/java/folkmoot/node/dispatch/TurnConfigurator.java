@@ -15,9 +15,15 @@ import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
 import org.apache.pekko.dispatch.ThreadPoolExecutorConfigurator;
 
 /**
- * Gives a dispatcher a {@link TurnExecutor}. The turns run on the {@link EventLoop}. With {@code
- * blocks = true} they run on a pool, and begin when the turn of the loop has ended: by then it has
- * sent all that belongs into one batch.
+ * Gives a dispatcher the executor that its setting {@code turns} names:
+ *
+ * <ul>
+ *   <li>{@code loop}: a {@link TurnExecutor} whose home is the {@link EventLoop}.
+ *   <li>{@code pool}: one whose home is a pool, for tasks that block. A turn that the loop causes
+ *       begins when the turn of the loop has ended: by then it has sent all that belongs into one
+ *       batch.
+ *   <li>{@code selector}: a {@link SelectorExecutor}.
+ * </ul>
  */
 public final class TurnConfigurator extends ExecutorServiceConfigurator {
   /** The scheduler makes 20 ms of it. */
@@ -36,10 +42,10 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
 
   @Override
   public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-    boolean blocks = config.getBoolean("blocks");
+    String turns = config.getString("turns");
     // A fork-join pool loses a mailbox after a fatal error, which matters where the JVM goes on.
     ExecutorServiceConfigurator pools =
-        blocks || !prerequisites.settings().JvmExitOnFatalError()
+        !turns.equals("loop") || !prerequisites.settings().JvmExitOnFatalError()
             ? new ThreadPoolExecutorConfigurator(
                 config.getConfig("thread-pool-executor"), prerequisites)
             : new ForkJoinExecutorConfigurator(
@@ -50,10 +56,14 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
     return () -> {
       ExecutorService pool =
           pools.createExecutorServiceFactory(id, threads).createExecutorService();
-      TurnExecutor executor =
-          blocks
-              ? new TurnExecutor(afterLoop(pool), TurnExecutor.Limit.NONE, clock, pool, failures)
-              : new TurnExecutor(loop, limit(), clock, pool, failures);
+      PooledExecutor executor =
+          switch (turns) {
+            case "loop" -> new TurnExecutor(onLoop(), limit(), clock, pool, failures);
+            case "pool" ->
+                new TurnExecutor(on(pool), TurnExecutor.Limit.NONE, clock, pool, failures);
+            case "selector" -> new SelectorExecutor(pool);
+            default -> throw new IllegalArgumentException(id + " has unknown turns: " + turns);
+          };
       check(executor);
       return executor;
     };
@@ -64,15 +74,25 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
         config.getInt("tasks-per-turn"), config.getDuration("time-per-turn").toNanos());
   }
 
-  private Executor afterLoop(ExecutorService pool) {
-    return turn ->
-        loop.execute(() -> {
-          if (!pool.isShutdown()) pool.execute(turn);
-        });
+  private TurnExecutor.Home onLoop() {
+    return new TurnExecutor.Home(loop, loop, carriedNanos());
+  }
+
+  private TurnExecutor.Home on(ExecutorService pool) {
+    Executor now =
+        turn -> {
+          if (!pool.isShutdown()) pool.execute(() -> Carrier.run(turn));
+        };
+    return new TurnExecutor.Home(
+        turn -> loop.execute(() -> now.execute(turn)), now, carriedNanos());
+  }
+
+  private long carriedNanos() {
+    return config.getDuration("carried-below").toNanos();
   }
 
   /** Checks on the thread of the scheduler, which wakes up anyway. */
-  private void check(TurnExecutor executor) {
+  private void check(PooledExecutor executor) {
     if (executor.isShutdown()) return;
     executor.check();
     try {

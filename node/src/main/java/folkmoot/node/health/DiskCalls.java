@@ -1,5 +1,6 @@
 package folkmoot.node.health;
 
+import folkmoot.node.dispatch.Carrier;
 import folkmoot.protocol.health.DiskCall;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -76,6 +77,7 @@ public final class DiskCalls {
 
   /** Makes a call. One that it makes in turn counts as its progress. */
   public <T, E extends Exception> T get(DiskCall kind, Query<T, E> query) throws E {
+    Carrier.passOn();
     Slot slot = own.get();
     int outer = slot.advance(kind.ordinal() + 1);
     try {
@@ -87,6 +89,7 @@ public final class DiskCalls {
 
   /** Makes a call that has no result. */
   public <E extends Exception> void run(DiskCall kind, Action<E> action) throws E {
+    Carrier.passOn();
     Slot slot = own.get();
     int outer = slot.advance(kind.ordinal() + 1);
     try {
