@@ -3393,7 +3393,7 @@ components:
               primary: { type: [string, "null"], description: "Only of a pbft group: the leader." }
               view: { type: integer, format: int64, description: "Only of a pbft group: the number of the view, which grows with each change of the primary." }
               commitIndex: { type: integer, format: int64 }
-              totalKeys: { type: integer, format: int64 }
+              totalKeys: { type: integer, format: int64, description: "It may be too low during thousands of puts a second, and is exact some seconds after them." }
               copies:
                 type: object
                 description: Only of a quorum keyspace.
@@ -4010,7 +4010,7 @@ components:
         role: { $ref: "#/components/schemas/Role" }
         term: { type: integer, format: int64 }
         leaderId: { type: [string, "null"] }
-        totalKeys: { type: integer, format: int64 }
+        totalKeys: { type: integer, format: int64, description: "It may be too low during thousands of puts a second, and is exact some seconds after them." }
         keys: { type: array, maxItems: 100, items: { type: string } }
         config:
           type: object

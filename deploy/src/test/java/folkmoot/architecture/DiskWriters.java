@@ -19,7 +19,7 @@ enum DiskWriters {
   /** It probes a quota only while the file system shows room, and removes its file at once. */
   QUOTA("QuotaDisk"),
   /** They apply what a log has admitted, and the state machine waits while the disk refuses. */
-  STATE("RocksStateStore SortedFiles"),
+  STATE("FamilyWriter RocksStateStore SortedFiles"),
   /** {@code DiskBudget} admits a snapshot or a split, and each of its parts is checked again. */
   COPY("RocksStaging RocksChildStaging"),
   /** A load takes no page below the reserve. */

@@ -10,7 +10,10 @@ public enum Format {
   OLDEST(20),
 
   /** What the safe defaults store. Each entry that follows their rules has a mark. */
-  SAFE_DEFAULTS(21);
+  SAFE_DEFAULTS(21),
+
+  /** A state or a snapshot may have only a lower bound of the number of its keys. */
+  LAGGING_COUNT(21);
 
   private final int level;
 

@@ -12,6 +12,7 @@ import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.CacheBudget;
 import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -291,6 +292,7 @@ public final class RaftEngine implements Engine, KeepsStates {
                 copy.storage(),
                 settings,
                 dependencies.host().reads(),
+                () -> context.directory().has(Format.LAGGING_COUNT),
                 reportTo),
             "state-machine",
             dependencies.host().diskThreads());

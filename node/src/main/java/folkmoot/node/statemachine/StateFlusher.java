@@ -17,6 +17,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * a crash.
  */
 final class StateFlusher {
+  /** A store that gains by it lets so many flushes in a row pass. */
+  private static final int MOST_OMITTED = 3;
+
   private final StateStore store;
   private final StateMachineSettings settings;
   private final TimerScheduler<Command> timers;
@@ -24,6 +27,9 @@ final class StateFlusher {
 
   /** Bytes of entries applied since a flush was last started. */
   private long unflushedBytes;
+
+  /** So many flushes were omitted since the flushed index last rose. */
+  private int omitted;
 
   /** The flushed index that the replica knows. */
   private long reportedIndex;
@@ -52,8 +58,14 @@ final class StateFlusher {
    */
   void applied(List<LogEntry> entries, boolean now) {
     for (LogEntry entry : entries) unflushedBytes += entry.encodedBytes();
+    if (unflushedBytes >= settings.flushBytes() && !now && store.gainsByLaterFlush()) omitFlush();
     if (unflushedBytes >= settings.flushBytes() || now) flush();
     else if (!entries.isEmpty() && !timers.isTimerActive(Timer.FLUSH)) startTimer();
+  }
+
+  private void omitFlush() {
+    reportProgress();
+    if (++omitted <= MOST_OMITTED) unflushedBytes = 0;
   }
 
   /** Starts a flush of what is not flushed, and reports how far earlier ones have come. */
@@ -76,7 +88,10 @@ final class StateFlusher {
   /** Tells the replica how far the state is flushed, if that is further than it knows. */
   void reportProgress() {
     long flushed = store.flushedIndex();
-    if (flushed > reportedIndex) replica.tell(new Flushed(flushed));
+    if (flushed > reportedIndex) {
+      replica.tell(new Flushed(flushed));
+      omitted = 0;
+    }
     reportedIndex = flushed;
   }
 

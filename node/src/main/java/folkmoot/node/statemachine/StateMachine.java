@@ -24,6 +24,7 @@ import folkmoot.protocol.watch.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -214,6 +215,9 @@ public final class StateMachine {
 
   /** The time has come to flush what is not flushed. */
   record FlushDue() implements Command {}
+
+  /** The time has come for the next step of a count of the keys. */
+  record CountDue() implements Command {}
 
   /** Nobody has read this export for long. */
   record ExportIdle(long id) implements Command {}
@@ -422,17 +426,25 @@ public final class StateMachine {
   /**
    * Creates the state machine of a Raft replica, whose reads may see entries that were sent after
    * them.
+   *
+   * @param maySizeLag tells whether the format in use lets the count of keys lag
    */
   public static Behavior<Command> createForRaft(
       StateStores stores,
       String storage,
       StateMachineSettings settings,
       ReadBudget reads,
+      BooleanSupplier maySizeLag,
       ActorRef<Event> replica) {
+    Supplier<StateStore> opening =
+        () -> {
+          StateStore store = stores.open(storage);
+          store.letSizeLag(maySizeLag);
+          return store;
+        };
     return StateMachineBehavior.whenReady(
         stores,
         storage,
-        StateMachineBehavior.create(
-            () -> stores.open(storage), settings, Optional.of(reads), replica));
+        StateMachineBehavior.create(opening, settings, Optional.of(reads), replica));
   }
 }

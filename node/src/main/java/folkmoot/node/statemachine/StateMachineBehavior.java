@@ -54,6 +54,7 @@ import org.apache.pekko.japi.function.Function;
 final class StateMachineBehavior {
   enum Timer {
     FLUSH,
+    COUNT,
     TRY_AGAIN
   }
 
@@ -77,6 +78,7 @@ final class StateMachineBehavior {
 
   private final StateReporter reporter;
   private final StateFlusher flusher;
+  private final KeyCounter counter;
   private final SnapshotReceiver snapshots;
 
   /** The state ends before entries that the replica has sent, until a snapshot replaces it. */
@@ -110,6 +112,7 @@ final class StateMachineBehavior {
                 () -> self.tell(new StateMachine.RoomForReads())));
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);
+    this.counter = new KeyCounter(store, timers, self);
     this.snapshots = new SnapshotReceiver(store, context.getLog());
   }
 
@@ -151,6 +154,7 @@ final class StateMachineBehavior {
     reporter.holds();
     reporter.split();
     reporter.opened(flusher.reportedIndex(), snapshots.staged());
+    counter.plan();
     return serving();
   }
 
@@ -176,6 +180,7 @@ final class StateMachineBehavior {
             case ReadChanges changes -> onReadChanges(changes);
             case Summarize summarize -> reader.summarize(summarize);
             case FlushDue _ -> flusher.flush();
+            case StateMachine.CountDue _ -> counter.onDue();
             case FlushNow _ -> flusher.flush();
             case StateMachine.ReportFlushed _ -> flusher.reportProgress();
             case OpenSnapshot snapshot -> reader.openSnapshot(snapshot);
@@ -215,6 +220,7 @@ final class StateMachineBehavior {
     return Behaviors.receive(Command.class)
         .onMessage(TryAgain.class, again -> stash.unstashAll(serving()))
         .onMessage(Summarize.class, then(reader::summarize))
+        .onMessage(StateMachine.CountDue.class, then(due -> counter.onDue()))
         .onMessage(Close.class, close -> close())
         .onMessage(StateMachine.ExportIdle.class, then(idle -> exports.close(idle.id())))
         .onAnyMessage(then(stash::stash))
@@ -286,6 +292,7 @@ final class StateMachineBehavior {
     if (!entries.isEmpty() && outcomes.getLast().kind() != Outcome.Kind.ABORTED)
       StoreCommandCodec.checkpoint(entries.getLast().command()).ifPresent(exports::open);
     flusher.applied(entries, announced);
+    counter.plan();
     return Behaviors.same();
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record StateMachineSettings(
     long flushBytes, Duration flushInterval, Optional<String> announced, long versionBase) {
-  /** At most 8 MiB or half a minute to apply again. */
+  /** At most 8 MiB or half a minute to apply again, and 32 MiB in a busy group. */
   public static final StateMachineSettings DEFAULT =
       new StateMachineSettings(8L << 20, Duration.ofSeconds(30));
 

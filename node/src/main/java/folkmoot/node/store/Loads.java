@@ -82,7 +82,7 @@ final class Loads {
   }
 
   private static boolean isInUse(StateBatch records, HoldState holds) {
-    return records.keys() > 0 || !holds.holds().isEmpty();
+    return records.hasKeys() || !holds.holds().isEmpty();
   }
 
   private void close(StateBatch records) {

@@ -33,7 +33,8 @@ import java.util.Optional;
  * <p>Other first bytes are free for later use.
  */
 public final class RecordLayout {
-  private static final byte FORMAT = 1;
+  private static final byte EXACT_COUNT = 1;
+  private static final byte LOWER_BOUND = 2;
   private static final byte OWN = 0;
   private static final byte USER = 1;
   private static final byte COMMANDS = 2;
@@ -160,14 +161,22 @@ public final class RecordLayout {
     return key.length > 0 && key[0] == HOLDING;
   }
 
-  /** How far the data is, written in the same batch as the data. */
-  public record Progress(AppliedPoint applied, long keys) {
+  /**
+   * How far the data is, written in the same batch as the data.
+   *
+   * @param isExact false if there may be more keys, see {@link KeyCount}
+   */
+  public record Progress(AppliedPoint applied, long keys, boolean isExact) {
     static final int BYTES = 1 + 3 * Long.BYTES;
     public static final Progress START = new Progress(AppliedPoint.START, 0);
 
+    public Progress(AppliedPoint applied, long keys) {
+      this(applied, keys, true);
+    }
+
     public byte[] encoded() {
       return ByteBuffer.allocate(BYTES)
-          .put(FORMAT)
+          .put(isExact ? EXACT_COUNT : LOWER_BOUND)
           .putLong(applied.index())
           .putLong(applied.term())
           .putLong(keys)
@@ -176,12 +185,14 @@ public final class RecordLayout {
 
     public static Progress decode(byte[] bytes) {
       Invariants.check(
-          bytes.length == BYTES && bytes[0] == FORMAT,
-          "a store's progress is %s bytes of format %s",
-          BYTES,
-          FORMAT);
+          bytes.length == BYTES && (bytes[0] == EXACT_COUNT || bytes[0] == LOWER_BOUND),
+          "a store's progress is %s bytes of a known format",
+          BYTES);
       ByteBuffer from = ByteBuffer.wrap(bytes).position(1);
-      return new Progress(new AppliedPoint(from.getLong(), from.getLong()), from.getLong());
+      return new Progress(
+          new AppliedPoint(from.getLong(), from.getLong()),
+          from.getLong(),
+          bytes[0] == EXACT_COUNT);
     }
   }
 
@@ -199,6 +210,11 @@ public final class RecordLayout {
     stored[0] = USER;
     System.arraycopy(text, 0, stored, 1, text.length);
     return stored;
+  }
+
+  /** Returns a key above those of all records. */
+  public static byte[] afterAll() {
+    return new byte[] {(byte) 0xff};
   }
 
   public static byte[] firstAfterUserKeys() {

@@ -14,7 +14,8 @@ import java.util.function.Consumer;
  * the value 4, value; at the end -1 in four bytes and the number of records 8. {@link
  * RecordStaging} reads it.
  *
- * <p>All replicas give the same bytes at the same index, whatever their version of RocksDB.
+ * <p>All replicas give the same records at the same index, whatever their version of RocksDB. The
+ * bytes are the same, too, unless the count of keys lags at one of them.
  */
 final class RecordSnapshot implements StateSnapshot {
   static final byte VERSION = 1;

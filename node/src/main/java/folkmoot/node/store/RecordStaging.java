@@ -16,6 +16,7 @@ public abstract class RecordStaging implements Staging {
   private byte[] pending = new byte[0];
   private Progress progress;
   private long count;
+  private long userKeys;
   private boolean ended;
 
   /** A record; those of one piece may be kept back until {@link #pieceEnds}. */
@@ -54,6 +55,7 @@ public abstract class RecordStaging implements Staging {
     byte[] value = new byte[valueBytes];
     from.get(value);
     count++;
+    if (RecordLayout.isUserKey(key)) userKeys++;
     put(key, value);
     return true;
   }
@@ -90,7 +92,8 @@ public abstract class RecordStaging implements Staging {
   @Override
   public final AppliedPoint complete() {
     require(ended, "a snapshot is cut short");
-    complete(progress);
+    // The count of the source may lag.
+    complete(new Progress(progress.applied(), userKeys));
     return progress.applied();
   }
 

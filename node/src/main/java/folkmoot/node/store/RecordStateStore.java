@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * What all stores do alike: commands become records, and records answer. A store only keeps the
@@ -37,6 +38,8 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
   private static final int MAX_SCANNED_BYTES = 16 << 20;
 
   private final StateRules rules;
+  private final KeyCount count;
+  private BooleanSupplier maySizeLag = () -> false;
   private Progress progress = Progress.START;
   private Optional<StoreCommand.FormCluster> formation = Optional.empty();
   private final ChildStates children;
@@ -61,10 +64,12 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
 
   /**
    * @param rules by which it applies commands
+   * @param busyPutsPerSecond see {@link KeyCount}
    */
   @SuppressWarnings("this-escape") // The constructor of ChildStates only keeps the reference.
-  protected RecordStateStore(StateRules rules) {
+  protected RecordStateStore(StateRules rules, int busyPutsPerSecond) {
     this.rules = rules;
+    this.count = new KeyCount(busyPutsPerSecond);
     this.children = new ChildStates(rules.splits().stages(), this);
   }
 
@@ -83,12 +88,22 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
   /** The next batch has many new keys, and more such batches will probably follow. */
   protected void expectLoad() {}
 
-  /** The content from a key on. */
+  /** Notes that {@link #has} has read the disk, and has found the key. */
+  protected final void onSlowLookup() {
+    count.onSlowLookup();
+  }
+
+  /** The content from a key on. The cursor must be closed before the next batch is written. */
   protected abstract RecordCursor from(byte[] key);
 
   /** Returns the records from a key on. It may leave out those from {@code upper} on. */
   protected RecordCursor between(byte[] lower, byte[] upper) {
     return from(lower);
+  }
+
+  /** Like {@link #between}, but the cursor outlasts later batches, and any thread may move it. */
+  protected RecordCursor lasting(byte[] lower, byte[] upper) {
+    return between(lower, upper);
   }
 
   /** Returns the records with a prefix, and perhaps later ones. */
@@ -155,7 +170,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
   @Override
   public final StateSnapshot snapshot() {
     checkOpen();
-    return snapshotOf(from(new byte[0]));
+    return snapshotOf(lasting(new byte[0], RecordLayout.afterAll()));
   }
 
   protected final StateSnapshot snapshotOf(RecordCursor records) {
@@ -182,6 +197,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
         "what is installed, %s, is further than the state %s",
         staged,
         progress.applied());
+    count.stop();
     become(replaceByStaged());
     dropEndedLoad();
   }
@@ -271,7 +287,10 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
     AppliedPoint end = progress.applied().after(changes);
     StateBatch written =
         new StateBatch(
-            rules.data(), this, expiryChanges, history, stampLimit, progress.keys(), versionBase());
+            rules.data(), this, expiryChanges, history, stampLimit, progress, versionBase());
+    if (maySizeLag.getAsBoolean()
+        && !isDamaged()
+        && count.skipsLookups(progress.keys(), logTime(), this::storedBytes)) written.skipLookups();
     List<Outcome> outcomes = new ArrayList<>(changes.size());
     Progress next;
     try {
@@ -292,7 +311,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
       }
       deduplicator.save(written);
       history.save(written);
-      next = new Progress(end, written.keys());
+      next = written.progress(end);
       if (written.hasLoad()) expectLoad();
       if (written.adoption().isPresent()) {
         Invariants.check(changes.size() == 1, "an adoption is a batch of its own");
@@ -308,6 +327,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
       throw failed;
     }
     progress = next;
+    count.onSkipped(written.skippedLookups());
     expiryChanges.onWritten(written.adoption().isPresent());
     children.follow(split.command());
     dropEndedLoad();
@@ -469,24 +489,60 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
 
   @Override
   public final long size() {
-    return progress.keys() - expired();
+    return Math.max(0, progress.keys() - expired());
+  }
+
+  @Override
+  public final void letSizeLag(BooleanSupplier isAllowed) {
+    maySizeLag = isAllowed;
+  }
+
+  @Override
+  public final boolean isSizeExact() {
+    return progress.isExact();
+  }
+
+  @Override
+  public final boolean countKeys() {
+    checkOpen();
+    if (progress.isExact()) return false;
+    try {
+      count
+          .advance(
+              progress.keys(),
+              () -> lasting(RecordLayout.FIRST_USER_KEY, RecordLayout.firstAfterUserKeys()))
+          .ifPresent(keys -> progress = new Progress(progress.applied(), keys));
+    } catch (StoreFailedException failed) {
+      count.stop();
+      throw failed;
+    }
+    return count.isCounting();
+  }
+
+  @Override
+  public final boolean hasUserKeyBeside(Set<ByteBuffer> keys) {
+    try (RecordCursor records = within(RecordLayout.FIRST_USER_KEY)) {
+      while (records.next() && RecordLayout.isUserKey(records.key()))
+        if (!keys.contains(ByteBuffer.wrap(records.key()))) return true;
+    }
+    return false;
   }
 
   /** How many keys are over and not taken away yet: mostly none. */
   private long expired() {
     long logTime = deduplicator.logTime();
     if (!rules.data().expiry().isOver(expiries.earliest(), logTime)) return 0;
-    long count = 0;
+    long expired = 0;
     try (RecordCursor records = expiriesFrom(expiries.gone())) {
       while (records.next() && RecordLayout.isExpiry(records.key())) {
         long until = RecordLayout.expiresAt(records.key());
         if (!rules.data().expiry().isOver(until, logTime)) break;
         byte[] stored = RecordLayout.expiring(records.key());
         byte[] head = RecordLayout.isUserKey(stored) ? head(stored) : null;
-        if (head != null && RecordLayout.until(head) == until) count++;
+        if (head != null && RecordLayout.until(head) == until) expired++;
       }
     }
-    return count;
+    return expired;
   }
 
   @Override
@@ -529,6 +585,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
     if (closed) return;
     closed = true;
     for (RecordSnapshot snapshot : List.copyOf(open)) snapshot.close();
+    count.stop();
     children.close();
     room.close();
     closeDeduplicator();

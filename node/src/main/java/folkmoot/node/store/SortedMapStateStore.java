@@ -30,7 +30,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   private State state;
 
   private SortedMapStateStore(Medium medium, State state, StateRules rules) {
-    super(rules);
+    super(rules, medium.hasSlowLookups ? 1 : Integer.MAX_VALUE);
     this.medium = medium;
     this.state = state;
     this.load =
@@ -64,6 +64,7 @@ public final class SortedMapStateStore extends RecordStateStore {
     private SortedMapStateStore writer;
     private boolean full;
     private boolean late;
+    private boolean hasSlowLookups;
     private boolean isStagedBySplit;
 
     /** What a flush was started of, and is not known to be durable yet. */
@@ -145,6 +146,12 @@ public final class SortedMapStateStore extends RecordStateStore {
     /** From now on a flush that is started takes until the next one is. */
     public void flushesLate() {
       late = true;
+    }
+
+    /** The stores that are opened from now on let their size lag at the least load. */
+    @Internal
+    public void makeLookupsSlow() {
+      hasSlowLookups = true;
     }
 
     /** While it is full, nothing is flushed, and little is applied that is not. */
@@ -300,7 +307,9 @@ public final class SortedMapStateStore extends RecordStateStore {
 
   @Override
   public boolean has(byte[] key) {
-    return value(key) != null;
+    boolean isFound = value(key) != null;
+    if (isFound) onSlowLookup();
+    return isFound;
   }
 
   @Override

@@ -50,6 +50,9 @@ public final class StateBatch {
     /** Tells whether a hold keeps a key alive; unlike the records, as the batch has left it. */
     boolean keepsAlive(String key);
 
+    /** Tells whether a user has a key that is not among these. */
+    boolean hasUserKeyBeside(Set<ByteBuffer> keys);
+
     /** Returns false if it is certain that no key of a user is one of these, or between them. */
     default boolean mayHaveAny(byte[] first, byte[] last) {
       return true;
@@ -85,6 +88,9 @@ public final class StateBatch {
   private boolean hasEvents;
   private Optional<StagedContent> adoption = Optional.empty();
   private long keys;
+  private final boolean wasCountExact;
+  private boolean skipsLookups;
+  private int skippedLookups;
   private long versionBase;
 
   /**
@@ -96,7 +102,7 @@ public final class StateBatch {
       ExpiryChanges expiries,
       ChangeHistory history,
       StampLimit stampLimit,
-      long keysBefore,
+      RecordLayout.Progress progress,
       long versionBase) {
     this.versionBase = versionBase;
     this.history = history;
@@ -104,7 +110,8 @@ public final class StateBatch {
     this.expiries = expiries;
     this.rules = rules;
     this.before = before;
-    this.keys = keysBefore;
+    this.keys = progress.keys();
+    this.wasCountExact = progress.isExact();
   }
 
   /** The time of the log as of the entry that comes next. */
@@ -122,9 +129,33 @@ public final class StateBatch {
     history.keep(bounds);
   }
 
-  /** How many keys of users there are with this batch, with those that expired unremoved. */
-  long keys() {
-    return keys;
+  /** From now on a plain put takes its key to exist, see {@link KeyCount}. */
+  void skipLookups() {
+    skipsLookups = true;
+  }
+
+  /** Returns how many puts have taken their keys to exist. */
+  public int skippedLookups() {
+    return skippedLookups;
+  }
+
+  /** Returns the progress with this batch. Keys that have expired count until they are removed. */
+  RecordLayout.Progress progress(AppliedPoint end) {
+    return new RecordLayout.Progress(end, keys, isCountExact());
+  }
+
+  private boolean isCountExact() {
+    return wasCountExact && skippedLookups == 0;
+  }
+
+  /** Tells whether a user has a key with this batch. It is exact, whatever the count is. */
+  @SuppressWarnings("ByteBufferBackingArray") // A batch wraps whole arrays.
+  boolean hasKeys() {
+    if (keys > 0 || isCountExact()) return keys > 0;
+    return changed.entrySet().stream()
+            .anyMatch(record ->
+                record.getValue().isPresent() && RecordLayout.isUserKey(record.getKey().array()))
+        || before.hasUserKeyBeside(changed.keySet());
   }
 
   StampLimit stampLimit() {
@@ -310,7 +341,10 @@ public final class StateBatch {
   }
 
   private EventRule.Before before(byte[] stored) {
-    return mayHaveExpired ? was(head(stored)) : was(has(stored));
+    if (mayHaveExpired) return was(head(stored));
+    if (!skipsLookups || known(stored) != null) return was(has(stored));
+    skippedLookups++;
+    return EventRule.Before.A_VALUE;
   }
 
   private void put(byte[] stored, EventRule.Before was, byte[] value, long version) {
@@ -522,8 +556,14 @@ public final class StateBatch {
   }
 
   private boolean has(byte[] key) {
-    ByteBuffer wrapped = ByteBuffer.wrap(key);
-    Optional<byte[]> known = changed.getOrDefault(wrapped, heads.get(wrapped));
+    Optional<byte[]> known = known(key);
     return known != null ? known.isPresent() : before.has(key);
+  }
+
+  /** Returns null if the batch has neither changed the record nor looked it up. */
+  private Optional<byte[]> known(byte[] key) {
+    ByteBuffer wrapped = ByteBuffer.wrap(key);
+    Optional<byte[]> record = changed.get(wrapped);
+    return record != null || heads.isEmpty() ? record : heads.get(wrapped);
   }
 }

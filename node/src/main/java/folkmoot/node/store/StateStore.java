@@ -20,6 +20,7 @@ import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Where the state machine of a group keeps its data: keys with values, and the index up to which
@@ -149,8 +150,24 @@ public interface StateStore extends AutoCloseable {
   /** The first keys, at most {@code limit}, in the order of their UTF-8 bytes. */
   List<String> firstKeys(int limit);
 
-  /** How many keys there are. */
+  /** How many keys there are. There may be more, unless {@link #isSizeExact}. */
   long size();
+
+  /** Lets the count of keys lag behind many puts, while this is true. By default it is exact. */
+  default void letSizeLag(BooleanSupplier isAllowed) {}
+
+  default boolean isSizeExact() {
+    return true;
+  }
+
+  /**
+   * Takes a step toward an exact size. It is called once a second while the size is not exact.
+   *
+   * @return true if the next step is to follow at once
+   */
+  default boolean countKeys() {
+    return false;
+  }
 
   /** Index of the last entry applied, 0 at the beginning. */
   long appliedIndex();
@@ -195,6 +212,11 @@ public interface StateStore extends AutoCloseable {
    * when it is. Without effect while an earlier one is under way.
    */
   void startFlush();
+
+  /** Returns true if it has room for much more, and a later flush would write no more than now. */
+  default boolean gainsByLaterFlush() {
+    return false;
+  }
 
   /** The state as it is now, to be read by whatever thread while this store goes on. */
   StateSnapshot snapshot();

@@ -38,7 +38,7 @@ abstract class SnapshotContract extends OnceContract {
     }
   }
 
-  protected static AppliedPoint stage(StateStore into, byte[] snapshot, int pieceBytes) {
+  public static AppliedPoint stage(StateStore into, byte[] snapshot, int pieceBytes) {
     Staging staging = into.stage();
     for (int from = 0; from < snapshot.length; from += pieceBytes) {
       staging.write(

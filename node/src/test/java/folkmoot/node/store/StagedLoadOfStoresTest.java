@@ -112,6 +112,24 @@ class StagedLoadOfStoresTest extends BothStores {
     assertThat(step(LoadStep.open(7)).kind()).isEqualTo(Outcome.Kind.ABORTED);
   }
 
+  @Test
+  void aKeyThatIsNotCountedYetKeepsALoadOut() {
+    medium.makeLookupsSlow();
+    open(Ground.MEMORY);
+    store.letSizeLag(() -> true);
+    for (int puts = 0; puts < 3; puts++) apply(put("a", "1"));
+    apply(put("b", "1"));
+    apply(new StoreCommand.Delete("a"));
+    assertThat(store.size()).as("the lower bound").isZero();
+
+    StoreCommand opening = new StoreCommand.Loading(LoadStep.open(7));
+    assertThat(applyAll(opening, new StoreCommand.Delete("b"), opening))
+        .extracting(outcome -> outcome.kind() == Outcome.Kind.ABORTED)
+        .containsExactly(true, false, false);
+    applyAll(put("c", "1"));
+    assertThat(page(store.appliedIndex() - 1, 0, "a").status()).isEqualTo(Status.ENDED);
+  }
+
   @ParameterizedTest
   @EnumSource
   void aWriteAnAbortAnotherLoadAndTimeEachEndALoad(Ground ground) {

@@ -18,7 +18,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
  *
  * <p>A ninth byte has the rough size of the value, by which the store estimates its garbage.
  *
- * <p>The table starts small, and grows to a million keys.
+ * <p>The table starts small, and grows up to a limit.
  */
 final class ExistingKeyCache {
   /** One cache line. */

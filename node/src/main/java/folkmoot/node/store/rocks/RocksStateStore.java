@@ -20,13 +20,13 @@ import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
@@ -35,13 +35,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
  * The store of one group in a column family, see {@link RocksStores}. Without a write-ahead log a
- * batch is in memory until its memtable is flushed; memtables are flushed in their order, so what
- * is on the disk is the state at the end of some batch.
+ * batch is in memory until its {@link WriteBuffer} or its memtable is flushed. They are flushed in
+ * their order, so what is on the disk is the state at the end of some batch.
  */
 final class RocksStateStore extends RecordStateStore {
   private static final byte[] EVENTS = RecordLayout.userKey(StreamKeys.EVENTS);
@@ -50,8 +49,11 @@ final class RocksStateStore extends RecordStateStore {
   /** Fewer tombstones in the whole family cannot slow a scan down much. */
   private static final int MANY_TOMBSTONES = 64;
 
-  /** All keys of records are less than this one. */
-  private static final byte[] AFTER_ALL = {(byte) 0xff};
+  /** A busy group keeps deletions in its buffer, until they would free so much of the disk. */
+  private static final long MOST_UNWRITTEN_GARBAGE_BYTES = 16 << 20;
+
+  /** Up to this rate, lookups take a hundredth of a core. */
+  private static final int BUSY_PUTS_PER_SECOND = 1000;
 
   private final String group;
   private final RocksStores stores;
@@ -72,7 +74,6 @@ final class RocksStateStore extends RecordStateStore {
   private final SmallRecordCache small;
   private final StagedFiles stagedFiles;
   private final byte[] firstBytes = new byte[RecordLayout.HEAD_BYTES];
-  private final WriteBuffer buffer = new WriteBuffer();
   private final EmptyRanges empty = new EmptyRanges();
 
   /** The batches in the buffer have deleted this. */
@@ -81,14 +82,10 @@ final class RocksStateStore extends RecordStateStore {
   /** Values have shrunk by so many bytes, beyond what others have grown since. */
   private long shrunkBytes;
 
-  /** The buffer goes to {@link SortedFiles}. */
-  private boolean isLoading;
-
-  /** The buffer may be large. */
-  private boolean collects;
-
   private volatile RocksFamily own;
   private ColumnFamilyHandle family;
+  private FamilyWriter writer;
+  private WriteBuffer buffer;
   private Optional<RocksStaging> staging = Optional.empty();
   private Optional<AppliedPoint> staged;
   private long flushStartedAt;
@@ -96,7 +93,7 @@ final class RocksStateStore extends RecordStateStore {
   RocksStateStore(
       String group, RocksStores stores, RocksDB database, RocksFamilies families, StateRules rules)
       throws RocksDBException {
-    super(rules);
+    super(rules, BUSY_PUTS_PER_SECOND);
     this.group = group;
     this.stores = stores;
     this.database = database;
@@ -105,7 +102,7 @@ final class RocksStateStore extends RecordStateStore {
     this.stagedFiles = stores.sortedFiles().staged(group, rules.loads());
     use(families.current(group));
     this.known = new ExistingKeyCache(stores.existingKeys());
-    this.small = new SmallRecordCache(stores.smallRecords(), group.hashCode());
+    this.small = new SmallRecordCache(stores.smallRecords());
     try {
       become(progress(family, reading));
       Optional<RocksFamily> left = families.staged(group);
@@ -150,43 +147,45 @@ final class RocksStateStore extends RecordStateStore {
   public StateSnapshot salvage() {
     checkOpen();
     tryToWriteBuffer();
-    return buffer.records().isEmpty() ? snapshotOf(new Salvage(database, own)) : snapshot();
+    return buffer.isEmpty() ? snapshotOf(new Salvage(database, own)) : snapshot();
   }
 
   private void use(RocksFamily next) {
     next.use();
     own = next;
     family = next.handle();
+    writer = new FamilyWriter(stores, database, next, unlogged);
+    buffer = new WriteBuffer(writer, this::countGarbage);
   }
 
   @Override
   protected void expectLoad() {
-    isLoading = true;
-    collects = collects || stores.sortedFiles().tryAcquire();
-  }
-
-  private void clearBuffer() {
-    buffer.clear();
-    if (collects) stores.sortedFiles().release();
-    collects = false;
-    isLoading = false;
+    buffer.expectLoad();
   }
 
   @Override
   protected void write(Progress next, StateBatch batch) {
     Map<ByteBuffer, Optional<byte[]>> changed = batch.changed();
     changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
+    boolean isBuffered = false;
     try {
       if (batch.adoption().isPresent()) adopt(changed, batch.adoption().get());
       // A file takes one value after the other, while a memtable needs all of them in memory twice.
       else if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
-      else if (!buffer.offer(changed, collects)) writeThrough(changed);
+      else isBuffered = buffer.add(changed);
     } catch (RocksDBException failed) {
       throw writeFailure("cannot apply through entry " + next.applied().index(), failed);
     }
     if (batch.hasEvents()) own.markEvents();
     unwritten = unwritten.plus(remember(batch));
-    if (buffer.records().isEmpty()) countGarbage();
+    if (!isBuffered) countGarbage();
+  }
+
+  private void writeToFiles(
+      Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
+      throws RocksDBException {
+    buffer.drain();
+    writer.toFiles(buffer.tableOf(changed), SortedFiles.Layout.BY_KIND, complete, List.of());
   }
 
   @Override
@@ -198,17 +197,13 @@ final class RocksStateStore extends RecordStateStore {
   private void adopt(Map<ByteBuffer, Optional<byte[]>> changed, StagedContent content)
       throws RocksDBException {
     // The buffer may have deletions of the same keys.
-    writeToMemtable(new LinkedHashMap<>());
-    stores.damage().requireRoomToWait();
+    buffer.drain();
     try {
-      calls.write(() ->
-          stores
-              .sortedFiles()
-              .ingest(
-                  family,
-                  buffer.sortedWith(changed),
-                  (key, record) -> record,
-                  stagedFiles.files()));
+      writer.toFiles(
+          buffer.tableOf(changed),
+          SortedFiles.Layout.BY_KIND,
+          (key, record) -> record,
+          stagedFiles.files());
     } catch (RocksDBException failed) {
       if (RocksFailure.of("cannot adopt", failed).isForDamage()) stagedFiles.requireAgain(content);
       throw failed;
@@ -234,6 +229,7 @@ final class RocksStateStore extends RecordStateStore {
     for (var record : batch.changed().entrySet()) {
       byte[] key = record.getKey().array();
       Optional<byte[]> value = record.getValue();
+      if (value.isPresent()) empty.put(key);
       // Ordinary writes delete these, and no request scans over them. If they counted, steady load
       // would rewrite all data again and again.
       if (RecordLayout.isOfIdempotencyKey(key)
@@ -244,7 +240,7 @@ final class RocksStateStore extends RecordStateStore {
       boolean isUnknown = value.isEmpty() || batch.borrowers().contains(record.getKey());
       small.update(key, isUnknown ? null : value.get());
       if (isUnknown) bytes += known.remove(key);
-      else if (!batch.hasEvents() || !isOfEvent(key))
+      else if (batch.skippedLookups() == 0 && (!batch.hasEvents() || !isOfEvent(key)))
         shrunkBytes = Math.max(0, shrunkBytes + known.add(key, value.get().length));
     }
     if (new Garbage.Amount(shrunkBytes, 0).isNotable()) {
@@ -268,61 +264,32 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   public void afterApply() {
     checkOpen();
-    if ((!collects && buffer.isTooLargeToKeep(stores.bufferShare())) || unwritten.isNotable())
-      tryToWriteBuffer();
+    boolean hasMuchGarbage =
+        buffer.isLarge()
+            ? unwritten.bytes() >= MOST_UNWRITTEN_GARBAGE_BYTES
+            : unwritten.isNotable();
+    if (hasMuchGarbage || buffer.isTooLargeToKeep()) tryToWriteBuffer();
   }
 
   private void tryToWriteBuffer() {
     try {
-      writeThrough(new LinkedHashMap<>());
+      writeBuffer();
+    } catch (StoreFailedException failed) {
+      if (!failed.isForWantOfRoom()) throw failed;
+    }
+  }
+
+  private void writeBuffer() {
+    try {
+      buffer.drain();
     } catch (RocksDBException failed) {
-      StoreFailedException why =
-          writeFailure("cannot write through entry " + appliedIndex(), failed);
-      if (!why.isForWantOfRoom()) throw why;
-    }
-  }
-
-  /** Writes the buffer and a further batch at once. If that fails, the buffer stays as it was. */
-  private void writeThrough(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
-    if (isLoading && buffer.fillsFile(changed)) writeToFiles(changed, (key, record) -> record);
-    else writeToMemtable(changed);
-    countGarbage();
-  }
-
-  private void writeToFiles(
-      Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
-      throws RocksDBException {
-    stores.damage().requireRoomToWait();
-    calls.write(
-        () -> stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete, List.of()));
-    empty.clear();
-    clearBuffer();
-  }
-
-  private void writeToMemtable(Map<ByteBuffer, Optional<byte[]>> changed) throws RocksDBException {
-    try (WriteBatch batch = new WriteBatch()) {
-      for (var record : buffer.records().entrySet())
-        if (changed.isEmpty() || !changed.containsKey(record.getKey())) add(record, batch);
-      for (var record : changed.entrySet()) add(record, batch);
-      calls.write(() -> database.write(unlogged, batch));
-    }
-    clearBuffer();
-  }
-
-  private void add(Map.Entry<ByteBuffer, Optional<byte[]>> record, WriteBatch batch)
-      throws RocksDBException {
-    byte[] key = record.getKey().array();
-    if (record.getValue().isEmpty()) {
-      batch.delete(family, key);
-    } else {
-      batch.put(family, key, record.getValue().get());
-      empty.put(key);
+      throw writeFailure("cannot write through entry " + appliedIndex(), failed);
     }
   }
 
   @Override
   public byte[] value(byte[] key) {
-    Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
+    Optional<byte[]> buffered = buffer.get(key, Integer.MAX_VALUE);
     if (buffered != null) return buffered.orElse(null);
     byte[] kept = kept(key);
     if (kept != null) return kept;
@@ -345,16 +312,24 @@ final class RocksStateStore extends RecordStateStore {
   /** Reads no more of the value than fits; unlike keyExists it reports a failing disk. */
   @Override
   public boolean has(byte[] key) {
+    Optional<byte[]> buffered = buffer.get(key, 0);
+    if (buffered != null) return buffered.isPresent();
     // After a restart the cache is empty, and an acknowledged entry must not meet damage only then.
-    return (!own.isDamaged() && known.contains(key)) || head(key) != null;
+    if ((!own.isDamaged() && known.contains(key)) || kept(key) != null) return true;
+    boolean isFound = storedHead(key) != null;
+    if (isFound) onSlowLookup();
+    return isFound;
   }
 
   @Override
   public byte[] head(byte[] key) {
-    Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
+    Optional<byte[]> buffered = buffer.get(key, RecordLayout.HEAD_BYTES);
     if (buffered != null) return buffered.orElse(null);
     byte[] kept = kept(key);
-    if (kept != null) return kept;
+    return kept != null ? kept : storedHead(key);
+  }
+
+  private byte[] storedHead(byte[] key) {
     try {
       int found = calls.get(() -> database.get(family, reading, key, firstBytes));
       if (found == RocksDB.NOT_FOUND) return null;
@@ -367,85 +342,68 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   public boolean mayHaveAny(byte[] first, byte[] last) {
-    if (buffer.hasUserKeyFrom(first)) return true;
-    try (RecordCursor stored =
-        new RocksCursor(
-            calls, database.newIterator(family, scanning), first, false, this::readFailure)) {
-      return stored.next() && Arrays.compareUnsigned(stored.key(), last) <= 0;
+    try (RecordCursor records = between(first, EmptyRanges.after(last))) {
+      return records.next();
     }
-  }
-
-  /** Each cursor sorts the buffer, which must be small for that. */
-  private RocksIterator newIterator(ReadOptions options) {
-    if (collects && !buffer.records().isEmpty()) tryToWriteBuffer();
-    return database.newIterator(family, options);
   }
 
   @Override
   protected RecordCursor from(byte[] key) {
-    RocksIterator records = newIterator(scanning);
-    return buffer.over(
-        overGaps(
-            key,
-            AFTER_ALL,
-            false,
-            first -> new RocksCursor(calls, records, first, false, this::readFailure)),
-        key);
+    return between(key, RecordLayout.afterAll());
+  }
+
+  @Override
+  protected RecordCursor between(byte[] lower, byte[] upper) {
+    return cursor(new KeyRange(lower, upper, false));
+  }
+
+  @Override
+  protected RecordCursor descending(byte[] lower, byte[] upper) {
+    return cursor(new KeyRange(lower, upper, true));
+  }
+
+  @Override
+  protected RecordCursor lasting(byte[] lower, byte[] upper) {
+    KeyRange range = new KeyRange(lower, upper, false);
+    return buffer.copiedOver(stored(range, lower), range);
+  }
+
+  /** The real time only decides which gaps are remembered, and changes no result. */
+  private RecordCursor cursor(KeyRange range) {
+    Function<byte[], RecordCursor> open = from -> buffer.over(stored(range, from), range, from);
+    return own.garbage().tombstones() + unwritten.tombstones() >= MANY_TOMBSTONES
+        ? new GapCursor(
+            empty, range.lower(), range.upper(), range.descends(), open, System::nanoTime)
+        : open.apply(range.descends() ? range.upper() : empty.skip(range.lower()));
   }
 
   /**
    * Without a bound, the search for the key after the last one steps over the tombstones of other
    * ranges, and reads a value that may be large or damaged.
    */
-  @Override
-  protected RecordCursor between(byte[] lower, byte[] upper) {
-
-    Slice bound = new Slice(upper);
-    ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
-    RocksIterator records = newIterator(bounded);
-    RecordCursor stored =
-        overGaps(
-            lower,
-            upper,
-            false,
-            first ->
-                new RocksCursor(calls, records, first, false, this::readFailure)
-                    .closing(bounded, bound));
-    return buffer.over(stored, lower);
-  }
-
-  /** The real time only decides which gaps are remembered, and changes no result. */
-  private RecordCursor overGaps(
-      byte[] lower, byte[] upper, boolean descends, Function<byte[], RecordCursor> open) {
-    return own.garbage().tombstones() >= MANY_TOMBSTONES
-        ? new GapCursor(empty, lower, upper, descends, open, System::nanoTime)
-        : open.apply(descends ? upper : empty.skip(lower));
-  }
-
-  @Override
-  protected RecordCursor descending(byte[] lower, byte[] upper) {
-    Slice least = new Slice(lower);
-    Slice tooHigh = new Slice(upper);
-    ReadOptions bounded =
-        new ReadOptions(scanning).setIterateLowerBound(least).setIterateUpperBound(tooHigh);
-    RocksIterator records = newIterator(bounded);
-    return buffer.over(
-        overGaps(
-            lower,
-            upper,
-            true,
-            first ->
-                new RocksCursor(calls, records, first, true, this::readFailure)
-                    .closing(bounded, least, tooHigh)),
-        upper,
-        (one, other) -> Arrays.compareUnsigned(other, one));
+  private RecordCursor stored(KeyRange range, byte[] from) {
+    Slice upper = new Slice(range.upper());
+    ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(upper);
+    List<AbstractNativeReference> needed = new ArrayList<>(List.of(bounded, upper));
+    if (range.descends()) {
+      Slice lower = new Slice(range.lower());
+      bounded.setIterateLowerBound(lower);
+      needed.add(lower);
+    }
+    RocksIterator records = database.newIterator(family, bounded);
+    return new RocksCursor(calls, records, from, range.descends(), this::readFailure)
+        .closing(needed.toArray(AbstractNativeReference[]::new));
   }
 
   @Override
   public long flushedIndex() {
     checkOpen();
     try {
-      return progress(family, persisted).applied().index();
+      long flushed = progress(family, persisted).applied().index();
+      // No timer follows the last flush, so a group that has come to rest gives its memory back
+      // now.
+      if (flushed == appliedIndex()) buffer.clear();
+      return flushed;
     } catch (RocksDBException failed) {
       throw readFailure("cannot read how far the store is flushed", failed);
     }
@@ -462,10 +420,22 @@ final class RocksStateStore extends RecordStateStore {
 
   @Override
   public void startFlush() {
+    checkOpen();
+    try {
+      if (buffer.beginIngestion()) return;
+    } catch (RocksDBException failed) {
+      throw writeFailure("cannot flush", failed);
+    }
     // A tolerant RocksDB does not repeat a flush that has failed.
     if (flushStartedAt > flushedIndex() && !stores.damage().isTolerant()) return;
     if (flush(starting)) flushStartedAt = appliedIndex();
+    buffer.onFlush();
     own.countFlush();
+  }
+
+  @Override
+  public boolean gainsByLaterFlush() {
+    return buffer.isLarge();
   }
 
   /**
@@ -474,7 +444,7 @@ final class RocksStateStore extends RecordStateStore {
   private boolean flush(FlushOptions options) {
     checkOpen();
     try {
-      if (!buffer.records().isEmpty()) writeThrough(new LinkedHashMap<>());
+      buffer.drain();
       calls.write(() -> database.flush(options, family));
       return true;
     } catch (RocksDBException failed) {
@@ -490,7 +460,7 @@ final class RocksStateStore extends RecordStateStore {
     try {
       BlobFiles files = BlobFiles.of(database, family);
       long unflushed = database.getLongProperty(family, "rocksdb.cur-size-all-mem-tables");
-      return files.familyBytes() - files.garbageBytes() + unflushed;
+      return files.familyBytes() - files.garbageBytes() + unflushed + buffer.bytes();
     } catch (RocksDBException failed) {
       throw RocksFailure.of("cannot measure the store of " + group, failed);
     }
@@ -579,11 +549,11 @@ final class RocksStateStore extends RecordStateStore {
       families.install(group, next);
       abandonStaging();
       RocksFamily former = own;
+      buffer.close();
       use(next);
       former.leave();
       forgetCaches();
       if (!next.isDamaged()) stores.damage().remove(group);
-      clearBuffer();
       unwritten = Garbage.Amount.NONE;
       flushStartedAt = 0;
       return progress(family, reading);
@@ -618,15 +588,15 @@ final class RocksStateStore extends RecordStateStore {
   protected void release() {
     abandonStaging();
     stagedFiles.close();
-    clearBuffer();
     letGo();
     stores.giveBack(group);
   }
 
   private void letGo() {
+    buffer.close();
     closeDeduplicator();
     List.of(unlogged, reading, scanning, persisted, waiting, starting)
-        .forEach(org.rocksdb.AbstractNativeReference::close);
+        .forEach(AbstractNativeReference::close);
     own.leave();
   }
 

@@ -56,19 +56,17 @@ import org.rocksdb.WriteOptions;
  * and snapshot are closed, in whatever order.
  */
 public final class RocksStores implements AutoCloseable {
-  /** So many keys of all groups are known to exist without a lookup. They take 9 MiB. */
-  private static final int KNOWN_KEYS = 1 << 20;
+  /** So many keys of all groups are known to exist without a lookup. They take 9 bytes each. */
+  private static final int KNOWN_KEYS = 1 << 18;
 
   private static final int FIRST_KNOWN_KEYS = 1 << 16;
 
-  /** So many small records of all groups are read without a lookup. They take up to 4 MiB. */
-  private static final int SMALL_RECORDS = 1 << 14;
+  // The small records of all groups that are read without a lookup.
+  private static final int RECORD_RINGS = 8;
+  private static final int RECORD_RING_BYTES = 640 << 10;
 
   private static final int CACHE_SHARD_BITS = 2;
   private static final long ARENA_BLOCK_BYTES = 8 << 10;
-
-  /** The heap in which the {@link WriteBuffer}s of all groups keep small batches. */
-  private static final int BUFFERED_BYTES = 8 << 20;
 
   private static final byte[] DEFAULT_FAMILY = RocksDB.DEFAULT_COLUMN_FAMILY;
 
@@ -85,7 +83,10 @@ public final class RocksStores implements AutoCloseable {
   private final StateDirectory folder;
   private final DamagedStates damage;
   private final ExistingKeyCache.Table existingKeys;
-  private final SmallRecordCache.Table smallRecords = new SmallRecordCache.Table(SMALL_RECORDS);
+  private final KeyHash keyHash;
+  private final SmallRecordCache.Table smallRecords;
+  private final BufferMemory bufferMemory;
+  private final BackgroundThread ingestions;
   private final TreeSet<String> handedOut = new TreeSet<>();
   private final TreeSet<String> rebuilt = new TreeSet<>();
 
@@ -97,7 +98,6 @@ public final class RocksStores implements AutoCloseable {
 
   private Predicate<String> isAwaited = any -> true;
   private volatile RocksCalls calls = RocksCalls.UNWATCHED;
-  private volatile int openStores;
   private int uses;
   private boolean closed;
 
@@ -111,6 +111,10 @@ public final class RocksStores implements AutoCloseable {
       RocksSettings settings,
       RandomGenerator secrets) {
     this.existingKeys = new ExistingKeyCache.Table(FIRST_KNOWN_KEYS, KNOWN_KEYS, secrets);
+    this.keyHash = KeyHash.of(secrets);
+    this.smallRecords = new SmallRecordCache.Table(RECORD_RINGS, RECORD_RING_BYTES, keyHash);
+    this.bufferMemory = new BufferMemory(settings.writeBufferBytes());
+    this.ingestions = own(owned, new BackgroundThread("folkmoot-flush"));
     this.idempotencyRoom = new IdempotencyRoom(settings.idempotencyKeys());
     this.database = database;
     this.families = families;
@@ -224,7 +228,6 @@ public final class RocksStores implements AutoCloseable {
   private synchronized void handOut(String group) {
     Invariants.check(!closed, "the stores are open when the one of %s is asked for", group);
     Invariants.check(handedOut.add(group), "the store of %s is handed out once", group);
-    openStores = handedOut.size();
     use();
   }
 
@@ -271,9 +274,17 @@ public final class RocksStores implements AutoCloseable {
     }
   }
 
-  /** Returns how many bytes the {@link WriteBuffer} of one group may keep. */
-  int bufferShare() {
-    return BUFFERED_BYTES / Math.max(1, openStores);
+  BufferMemory bufferMemory() {
+    return bufferMemory;
+  }
+
+  KeyHash keyHash() {
+    return keyHash;
+  }
+
+  /** Returns the thread that makes files of the full tables of all groups. */
+  BackgroundThread ingestions() {
+    return ingestions;
   }
 
   IdempotencyRoom idempotencyRoom() {
@@ -367,7 +378,6 @@ public final class RocksStores implements AutoCloseable {
   /** The store of a group is closed. */
   synchronized void giveBack(String group) {
     handedOut.remove(group);
-    openStores = handedOut.size();
     leave();
   }
 

@@ -1,76 +1,78 @@
 package folkmoot.node.store.rocks;
 
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
- * Keeps small records that a store has read, such as counters and the versions of streams. One
- * thread uses it, but the caches of all groups share one {@link Table}.
- *
- * <p>A node keeps up to 16 384 records. With their keys, they have at most 160 bytes each.
+ * Keeps small records that a store has read, such as counters and the values of hot keys. One
+ * thread uses it, but the caches of all groups share one {@link Table} of up to 6 MiB.
  */
 final class SmallRecordCache {
   /** A key and its record take at most so many bytes together. */
-  static final int MOST_BYTES = 160;
+  static final int MOST_BYTES = 512;
 
-  /**
-   * The records of a node, each in the one slot that its key names. Only their own cache writes
-   * them. So a race can lose a record, but cannot bring an old one back.
-   */
+  /** The records of a node. They are in several rings, so that threads seldom wait for a lock. */
   static final class Table {
-    private final AtomicReferenceArray<Entry> slots;
+    private final List<RecordRing> rings;
+    private final KeyHash hash;
+    private final AtomicLong owners = new AtomicLong();
 
-    Table(int records) {
-      slots = new AtomicReferenceArray<>(records);
+    Table(int rings, int bytesOfRing, KeyHash hash) {
+      this.rings = Stream.generate(() -> new RecordRing(bytesOfRing)).limit(rings).toList();
+      this.hash = hash;
     }
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
-  private record Entry(Object owner, byte[] key, byte[] record) {}
+  private final Table table;
+  private long owner;
 
-  private final AtomicReferenceArray<Entry> slots;
-  private final int salt;
-  private Object owner = new Object();
+  /** A group that is only written need not look for its keys. */
+  private boolean isEmpty;
 
-  /** The salt keeps the same key of two groups out of the same slot. */
-  SmallRecordCache(Table table, int salt) {
-    this.slots = table.slots;
-    this.salt = salt;
+  SmallRecordCache(Table table) {
+    this.table = table;
+    clear();
   }
 
   /** Returns the record of a key, or null if it is not kept. */
   byte[] get(byte[] key) {
-    Entry entry = slots.get(slotOf(key));
-    return isOwn(entry, key) ? entry.record() : null;
+    if (isEmpty) return null;
+    int hash = hashOf(key);
+    return ringOf(hash).get(owner, hash, key);
   }
 
   /** Keeps a record that the store has read, if it is small. */
   void add(byte[] key, byte[] record) {
-    if (fits(key, record)) slots.set(slotOf(key), new Entry(owner, key, record));
+    if (!fits(key, record)) return;
+    isEmpty = false;
+    int hash = hashOf(key);
+    ringOf(hash).put(owner, hash, key, record);
   }
 
   /** Follows a write. The record is null if the key is deleted, or its value is not at hand. */
   void update(byte[] key, byte[] record) {
-    int slot = slotOf(key);
-    if (isOwn(slots.get(slot), key))
-      slots.set(slot, record != null && fits(key, record) ? new Entry(owner, key, record) : null);
+    if (isEmpty) return;
+    int hash = hashOf(key);
+    ringOf(hash).replace(owner, hash, key, record != null && fits(key, record) ? record : null);
   }
 
   void clear() {
-    owner = new Object();
+    owner = table.owners.incrementAndGet();
+    isEmpty = true;
   }
 
   private static boolean fits(byte[] key, byte[] record) {
     return key.length + record.length <= MOST_BYTES;
   }
 
-  private boolean isOwn(Entry entry, byte[] key) {
-    return entry != null && entry.owner() == owner && Arrays.equals(entry.key(), key);
+  /** The same key of two groups has different hashes. */
+  private int hashOf(byte[] key) {
+    return table.hash.of(key) + (int) owner * 0x9E3779B9;
   }
 
-  private int slotOf(byte[] key) {
-    long hash = salt;
-    for (byte each : key) hash = (hash + each) * 0x9E3779B97F4A7C15L;
-    return (int) (((hash >>> 32) * slots.length()) >>> 32);
+  /** A ring goes by the low bits. */
+  private RecordRing ringOf(int hash) {
+    return table.rings.get((hash >>> 24) % table.rings.size());
   }
 }

@@ -4,15 +4,13 @@ import folkmoot.node.store.RecordLayout;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.load.LoadRule;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -24,32 +22,38 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
-/**
- * Writes records as table files, which RocksDB takes over without a memtable. The keys of users get
- * a file of their own, so a load in the order of the keys overlaps no older file and needs no
- * compaction.
- *
- * <p>The records wait in the heap until they fill a file. So only one store of a node collects them
- * at a time.
- */
+/** Writes records as table files, which RocksDB takes over without a memtable. */
 final class SortedFiles {
-  /** A store collects at most so many bytes. */
-  static final int MOST_BYTES = 10 << 20;
+  /** Says into which files the records of one table go. */
+  enum Layout {
+    /** As in a flush of a memtable. The number of files decides when RocksDB compacts. */
+    ONE_FILE,
 
-  /** For fewer bytes the syncs cost more than a memtable does. */
-  static final int LEAST_BYTES = 256 << 10;
+    /**
+     * The keys of users get a file of their own. So a load in the order of the keys overlaps no
+     * older file, and needs no compaction.
+     */
+    BY_KIND;
+
+    private List<KeyRange> ranges() {
+      if (this == ONE_FILE) return List.of(KeyRange.ALL);
+      byte[] afterUserKeys = RecordLayout.firstAfterUserKeys();
+      return List.of(
+          new KeyRange(KeyRange.ALL.lower(), RecordLayout.FIRST_USER_KEY, false),
+          new KeyRange(RecordLayout.FIRST_USER_KEY, afterUserKeys, false),
+          new KeyRange(afterUserKeys, KeyRange.ALL.upper(), false));
+    }
+  }
 
   /** A node writes so many loads beside their logs at a time. */
   private static final int MOST_LOADS = 4;
 
   private static final String STAGED = "staged";
-  private static final byte[] AFTER_USER_KEYS = RecordLayout.firstAfterUserKeys();
 
   private final RocksDB database;
   private final Options options;
   private final Path folder;
   private final Semaphore loads = new Semaphore(MOST_LOADS);
-  private final AtomicBoolean isInUse = new AtomicBoolean();
 
   /**
    * @param options those of the column families
@@ -58,15 +62,6 @@ final class SortedFiles {
     this.database = database;
     this.options = options;
     this.folder = folder;
-  }
-
-  /** Returns true if the caller may collect records, until it calls {@link #release}. */
-  boolean tryAcquire() {
-    return isInUse.compareAndSet(false, true);
-  }
-
-  void release() {
-    isInUse.set(false);
   }
 
   StagedFiles staged(String group, LoadRule rule) {
@@ -80,54 +75,71 @@ final class SortedFiles {
   }
 
   /**
-   * Adds all records durably, or none. An empty value is a deletion. RocksDB first flushes a
-   * memtable that has one of the keys, and each memtable has the applied index. So the disk has
-   * whole batches at any time.
+   * Adds all changes of a table durably, or none. RocksDB first flushes a memtable that has one of
+   * the keys, and each memtable has the applied index. So the disk has whole batches at any time.
    *
    * @param complete returns the whole record for a key and its value, one at a time
    * @param staged further files, which overlap none of the records; they stay if this fails
    */
   synchronized void ingest(
       ColumnFamilyHandle family,
-      SortedMap<byte[], Optional<byte[]>> records,
+      RecordTable table,
+      Layout layout,
       BinaryOperator<byte[]> complete,
       List<Path> staged)
       throws RocksDBException {
-    List<SortedMap<byte[], Optional<byte[]>>> parts =
-        List.of(
-            records.headMap(RecordLayout.FIRST_USER_KEY),
-            records.subMap(RecordLayout.FIRST_USER_KEY, AFTER_USER_KEYS),
-            records.tailMap(AFTER_USER_KEYS));
     List<Path> files = new ArrayList<>();
     try (IngestExternalFileOptions moving = new IngestExternalFileOptions().setMoveFiles(true)) {
-      for (SortedMap<byte[], Optional<byte[]>> part : parts) {
-        if (part.isEmpty()) continue;
+      // Each further attempt would take the last room from the log for a moment.
+      if (folder.toFile().getUsableSpace() < table.bytes())
+        throw StoreFailedException.forWantOfRoom("the disk has no room for a flush", null);
+      for (KeyRange range : layout.ranges()) {
+        TableCursor changes = new TableCursor(table, range, range.lower());
+        if (!changes.next()) continue;
         Path file = folder.resolve("load-" + files.size() + ".tmp");
         // After a crash it may be a second name of a live file, which must not be overwritten.
         delete(file);
         files.add(file);
-        write(part, complete, file);
+        long bytesBeforeHistory = write(changes, complete, file);
+        if (layout == Layout.ONE_FILE) cache(file, bytesBeforeHistory);
       }
       List<String> all =
           Stream.concat(files.stream(), staged.stream()).map(Path::toString).toList();
       database.ingestExternalFile(family, all, moving);
+    } catch (IOException failed) {
+      throw new StoreFailedException("cannot read a new table in " + folder, failed);
     } finally {
       files.forEach(SortedFiles::delete);
     }
   }
 
-  private void write(
-      SortedMap<byte[], Optional<byte[]>> records, BinaryOperator<byte[]> complete, Path file)
+  /** Begins with the present change. Returns where the watch history begins in the file. */
+  private long write(TableCursor changes, BinaryOperator<byte[]> complete, Path file)
       throws RocksDBException {
     try (EnvOptions plain = new EnvOptions();
         SstFileWriter writer = new SstFileWriter(plain, options)) {
       writer.open(file.toString());
-      for (Map.Entry<byte[], Optional<byte[]>> record : records.entrySet()) {
-        if (record.getValue().isPresent())
-          writer.put(record.getKey(), complete.apply(record.getKey(), record.getValue().get()));
-        else writer.delete(record.getKey());
-      }
+      long historyOffset = -1;
+      do {
+        byte[] key = changes.key();
+        if (historyOffset < 0 && RecordLayout.isHistoryPage(key)) historyOffset = writer.fileSize();
+        if (changes.isAtDeletion()) writer.delete(key);
+        else writer.put(key, complete.apply(key, changes.value()));
+      } while (changes.next());
+      long end = historyOffset < 0 ? writer.fileSize() : historyOffset;
       writer.finish();
+      return end;
+    }
+  }
+
+  /**
+   * RocksDB drops such a file from the page cache. It has the keys that were put last, and one read
+   * of all of them costs far less than a read for each block.
+   */
+  private static void cache(Path file, long bytes) throws IOException {
+    try (FileChannel channel = FileChannel.open(file);
+        Arena mapping = Arena.ofConfined()) {
+      channel.map(FileChannel.MapMode.READ_ONLY, 0, bytes, mapping).load();
     }
   }
 

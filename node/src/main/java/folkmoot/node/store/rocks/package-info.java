@@ -10,6 +10,9 @@
  * and applied index change in one batch. So a crash loses only the latest batches, and the log is
  * compacted only up to the flushed index.
  *
+ * <p>The latest batches of a group are in its {@link folkmoot.node.store.rocks.WriteBuffer}. A busy
+ * group does not use a memtable: its buffer becomes a file.
+ *
  * <h2>Snapshots</h2>
  *
  * <p>The receiver of a snapshot writes the records into a new column family, the applied index

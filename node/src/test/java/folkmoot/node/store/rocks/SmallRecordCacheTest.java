@@ -1,7 +1,9 @@
 package folkmoot.node.store.rocks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SmallRecordCacheTest {
@@ -9,10 +11,9 @@ class SmallRecordCacheTest {
   private static final byte[] OLD = {'1'};
   private static final byte[] NEW = {'2'};
 
-  /** All keys of all groups meet in its one slot. */
-  private final SmallRecordCache.Table table = new SmallRecordCache.Table(1);
-
-  private final SmallRecordCache cache = new SmallRecordCache(table, 0);
+  private final SmallRecordCache.Table table =
+      new SmallRecordCache.Table(1, 64 << 10, KeyHash.of(new Random(1)));
+  private final SmallRecordCache cache = new SmallRecordCache(table);
 
   @Test
   void aRecordFollowsItsWrites() {
@@ -33,9 +34,30 @@ class SmallRecordCacheTest {
   }
 
   @Test
+  void aFullCacheKeepsTheLatestRecordsAndNeverGivesAnOldOne() {
+    Random random = new Random(1);
+    byte[][] records = new byte[1000][];
+    for (int step = 0; step < 50_000; step++) {
+      int number = random.nextInt(records.length);
+      byte[] key = ("key-" + number).getBytes(UTF_8);
+      byte[] kept = cache.get(key);
+      if (kept != null) assertThat(kept).isEqualTo(records[number]);
+      records[number] = new byte[50 * random.nextInt(8)];
+      random.nextBytes(records[number]);
+      if (random.nextBoolean()) {
+        cache.update(key, records[number]);
+      } else {
+        cache.add(key, records[number]);
+        assertThat(cache.get(key)).isEqualTo(records[number]);
+      }
+    }
+  }
+
+  @Test
   void anotherKeyOrGroupOrStateDoesNotHaveTheRecord() {
     cache.add(KEY, OLD);
-    SmallRecordCache other = new SmallRecordCache(table, 0);
+    SmallRecordCache other = new SmallRecordCache(table);
+    other.add(new byte[] {'j'}, NEW);
     other.update(KEY, NEW);
     assertThat(other.get(KEY)).isNull();
     assertThat(cache.get(new byte[] {'j'})).isNull();

@@ -182,6 +182,21 @@ final class LivenessInvariant {
         cluster.running(machine).store().appliedIndex(),
         cluster.running(first).store().appliedIndex(),
         committed);
+    for (SimulatedMachine other : cluster.members()) if (other.isAlive()) judgeSize(machine, other);
+  }
+
+  /** A size that lags is a lower bound. */
+  private void judgeSize(SimulatedMachine machine, SimulatedMachine other) {
+    StateStore own = cluster.running(machine).store();
+    StateStore exact = cluster.running(other).store();
+    if (!exact.isSizeExact() || exact.appliedIndex() != own.appliedIndex()) return;
+    findings.check(
+        own.size() <= exact.size() && (own.size() == exact.size() || !own.isSizeExact()),
+        "the count of keys: %s has %s, and %s has %s",
+        machine.voter,
+        own.size(),
+        other.voter,
+        exact.size());
   }
 
   /**
