@@ -132,8 +132,9 @@ final class Follower extends NonLeaderRole {
     replica.initialCatchUp().heard(message);
     if (isWatched && !fresh.isEmpty()) {
       isWatched = false;
-      // A leader whose follower is read sends no slow heartbeats, which would delay the watch.
-      if (electionTimer.isLeaderListed()) keepFresh();
+      // A follower that is read is not spared, and gets no slow heartbeats. Both would delay a
+      // watch.
+      if (electionTimer.isLeaderListed() || !replica.replicatedLog().isFlooded()) keepFresh();
     }
     boolean isHeartbeat = message.entries().isEmpty();
     // No entries follow, so it does not pay to wait for a larger batch.
@@ -373,6 +374,11 @@ final class Follower extends NonLeaderRole {
   void askForCommit() {
     if ((replica.replicatedLog().isBusy() || electionTimer.isLeaderListed())
         && replica.candidacy().isVoter()) leader.ifPresent(reads::askSoon);
+  }
+
+  @Override
+  boolean isInUse() {
+    return reads.isInUse();
   }
 
   @Override

@@ -20,7 +20,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * others. If it answers sooner, it takes the place of one of them.
  *
  * <p>Spare followers get the entries at once if a write wants more copies than a majority, during a
- * move or a transfer, if they serve reads, and if the others have not committed within 10 ms.
+ * move or a transfer, if they serve reads or watches, and if the others have not committed within
+ * 10 ms.
  *
  * <p>Rounds that follow each other within 10 ms go only to the followers that the last one needed;
  * all are asked if those do not answer within 10 ms.
@@ -158,8 +159,13 @@ final class FollowerFeed {
     readsUntilNanos = replica.clock().nanos() + READ_MEMORY.toNanos();
   }
 
+  /** Returns true if this follower has lately served reads or watches. */
+  boolean isRead() {
+    return replica.clock().nanos() - readsUntilNanos < 0;
+  }
+
   /** A follower that serves reads gets everything at once. */
   private boolean mayWait(long sinceNanos, long now) {
-    return now - readsUntilNanos >= 0 && now - sinceNanos < heartbeatNanos;
+    return !isRead() && now - sinceNanos < heartbeatNanos;
   }
 }

@@ -31,6 +31,7 @@ final class Leader extends ReplicaRole {
   private final FollowerTable followers;
   private final Replicators replicators;
   private final LeaderRounds rounds;
+  private final EarlyReads earlyReads;
   private final HeartbeatTimer heartbeats;
   private final QuorumContact contact;
   private final Reconfiguration reconfiguration;
@@ -56,6 +57,7 @@ final class Leader extends ReplicaRole {
             replica.timing().checkQuorum().multipliedBy(16));
     this.replicators = new Replicators(replica, term, followers);
     this.rounds = new LeaderRounds(replica, followers, replicators);
+    this.earlyReads = new EarlyReads(replica);
     this.heartbeats = new HeartbeatTimer(replica, followers, replicators, rounds);
     this.contact = new QuorumContact(replica, followers, heartbeats);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
@@ -255,8 +257,9 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onStrongRead(PendingRead read) {
-    if (read.isPoll() && !rounds.isFull()) rounds.add(new LocalReadIndex(replica, read));
-    else addRead(new LocalReadIndex(replica, read));
+    if (rounds.isFull()) new LocalReadIndex(replica, read).turnAway();
+    else if (read.isPoll()) rounds.add(new LocalReadIndex(replica, read));
+    else addRead(earlyReads.begin(read));
   }
 
   @Override

@@ -132,8 +132,8 @@ final class LocalReads {
   }
 
   private void lost(PendingRead read) {
-    read.replyTo()
-        .tell(
+    read.onAnswer()
+        .accept(
             new ClientReply.SeenLost(read.requestId(), terms.at(terms.lastIndex()), served.get()));
   }
 
@@ -163,8 +163,8 @@ final class LocalReads {
     PendingRead read = asked.remove(answer.token());
     if (waitsForHold(answer.token(), read)) return;
     ClientReply.Given given = given(read, answer.appliedIndex(), answer.behind());
-    read.replyTo()
-        .tell(
+    read.onAnswer()
+        .accept(
             answer
                 .value()
                 .<ClientReply>map(found ->
@@ -178,8 +178,8 @@ final class LocalReads {
     PendingRead read = asked.remove(answer.token());
     if (waitsForHold(answer.token(), read)) return;
     StateStore.Page page = held.beforeHeldKey(read.query(), answer.page());
-    read.replyTo()
-        .tell(
+    read.onAnswer()
+        .accept(
             new ClientReply.Page(
                 read.requestId(),
                 page.items(),
@@ -196,7 +196,7 @@ final class LocalReads {
   }
 
   private void refuse(PendingRead read, String reason) {
-    read.replyTo().tell(new ClientReply.Unavailable(read.requestId(), reason, served.get()));
+    read.onAnswer().accept(new ClientReply.Unavailable(read.requestId(), reason, served.get()));
   }
 
   private ClientReply.Given given(PendingRead read, long appliedIndex, SessionToken behind) {
@@ -227,7 +227,7 @@ final class LocalReads {
     ClientReply.Served now = served.get();
     if (now.role() == Role.LEADER || now.leaderId().isEmpty()) return;
     takeOut(read -> nowNanos - read.arrivedNanos() > PATIENCE.toNanos())
-        .forEach(read -> read.replyTo().tell(new ClientReply.NotLeader(read.requestId(), now)));
+        .forEach(read -> read.onAnswer().accept(new ClientReply.NotLeader(read.requestId(), now)));
   }
 
   private List<PendingRead> takeOut(Predicate<PendingRead> which) {

@@ -4,6 +4,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.token.Point;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -11,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param given the level at which it is served: never weaker than the one asked for
  * @param seen up to where its client has seen this group
+ * @param onAnswer takes what the state has answered, and mostly tells it to {@code replyTo}
  */
 record PendingRead(
     long requestId,
@@ -20,7 +22,26 @@ record PendingRead(
     long arrivedNanos,
     long deadlineNanos,
     boolean isPoll,
-    ActorRef<ClientReply> replyTo) {
+    ActorRef<ClientReply> replyTo,
+    Consumer<ClientReply> onAnswer) {
+
+  PendingRead(
+      long requestId,
+      Operation.Query query,
+      ReadLevel given,
+      Point seen,
+      long arrivedNanos,
+      long deadlineNanos,
+      boolean isPoll,
+      ActorRef<ClientReply> replyTo) {
+    this(
+        requestId, query, given, seen, arrivedNanos, deadlineNanos, isPoll, replyTo, replyTo::tell);
+  }
+
+  PendingRead answeredTo(Consumer<ClientReply> taker) {
+    return new PendingRead(
+        requestId, query, given, seen, arrivedNanos, deadlineNanos, isPoll, replyTo, taker);
+  }
 
   boolean isExpired(long nowNanos) {
     return deadlineNanos - nowNanos < 0;

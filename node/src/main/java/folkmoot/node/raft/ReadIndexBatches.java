@@ -27,6 +27,9 @@ final class ReadIndexBatches {
     void turnAway();
 
     boolean isExpired(long nowNanos);
+
+    /** Its client no longer waits. */
+    default void forget() {}
   }
 
   /** Sends a round to every follower. */
@@ -95,6 +98,7 @@ final class ReadIndexBatches {
   }
 
   void expire(long nowNanos) {
+    for (Waiter waiter : arrived) if (waiter.isExpired(nowNanos)) waiter.forget();
     arrived.removeIf(waiter -> waiter.isExpired(nowNanos));
   }
 

@@ -242,6 +242,11 @@ abstract class ReplicaRole {
   /** A watch waits for the next changes of this replica. */
   void onWatched() {}
 
+  /** Returns true if this replica follows, and was read or watched lately. */
+  boolean isInUse() {
+    return false;
+  }
+
   /**
    * Returns true if nobody reads this replica of a loaded node, so it may sweep and apply seldom.
    */

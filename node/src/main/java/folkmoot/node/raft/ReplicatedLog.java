@@ -60,7 +60,7 @@ final class ReplicatedLog {
         commitIndex);
     long now = replica.clock().nanos();
     load.appended(calls(entries), now);
-    wasBusy = load.isBusy(now) && (hasAppendedRecently(now) || isCrowded());
+    wasBusy = load.isSteady(now) && (hasAppendedRecently(now) || isCrowded());
     appendedNanos = now;
     growth.appended(now, entries);
     replica.log().append(truncateFrom, entries);
@@ -128,7 +128,7 @@ final class ReplicatedLog {
     if (!isUrgent
         && commitIndex - applier.appliedIndex() < FEW_ENTRIES
         && replica.role().appliesAtSweeps()) awaitsSweep = true;
-    else if (isUrgent || !isBusy()) applyNow();
+    else if (isUrgent || !isBusy() || (replica.role().isInUse() && !isFlooded())) applyNow();
     else applySoon();
   }
 
@@ -152,6 +152,11 @@ final class ReplicatedLog {
   /** Returns true if the node gets many writes, and this group will probably get more soon. */
   boolean isBusy() {
     return wasBusy && hasAppendedRecently(replica.clock().nanos());
+  }
+
+  /** Returns true if batches matter more than the delay at followers that are read or watched. */
+  boolean isFlooded() {
+    return load.isFlooded(replica.timeouts().replicas(), replica.clock().nanos());
   }
 
   /** Returns true if the node gets many writes, and has many groups. */

@@ -218,11 +218,16 @@ final class Replicators {
     for (FollowerFeed feed : feeds.values()) feed.setSpare(followers.durable(feed.peer()) < index);
   }
 
-  /** In a busy group the commit index travels with the next entries or the next heartbeat. */
+  /**
+   * In a busy group the commit index travels with the next entries or the next heartbeat, except to
+   * a follower that is read or watched.
+   */
   void announceCommit() {
-    if (isSlow || replica.replicatedLog().isBusy()) return;
+    boolean isBusy = replica.replicatedLog().isBusy();
+    if (isSlow || (isBusy && replica.replicatedLog().isFlooded())) return;
     Replicator.Committed committed = new Replicator.Committed(replica.commitIndex());
-    feeds.values().forEach(feed -> feed.replicator().tell(committed));
+    for (FollowerFeed feed : feeds.values())
+      if (!isBusy || (feed.isRead() && !feed.isHolding())) feed.replicator().tell(committed);
   }
 
   /**

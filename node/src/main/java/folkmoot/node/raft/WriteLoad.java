@@ -10,22 +10,29 @@ import java.util.TreeSet;
  * Tells whether the Raft groups of a node together get many writes. Only then do replicas delay
  * work for larger batches. Each call of a bundle counts as a write. It is used by many threads.
  *
- * <p>From 1000 writes per second in all groups of a node on, a group that keeps getting writes
- * sends its commit index only with entries or heartbeats. Its followers apply every 40 ms. A read
- * makes them apply at once, and ask the leader if it waits for a commit.
+ * <p>The load is <em>steady</em> from 200 writes per second in all groups of a node on. A group
+ * that keeps getting writes then sends its commit index only with entries or heartbeats, and spares
+ * the followers that it does not need ({@link FollowerFeed}). Its followers apply every 40 ms. A
+ * read makes them apply at once, and ask the leader if it waits for a commit.
  *
- * <p>If the node has more than 16 groups, that holds from a group's first write on. Entries then
- * also stand in for a heartbeat that is due within half an interval.
+ * <p>A follower that is read or watched is exempt from all of that, until the node is
+ * <em>flooded</em> with 4000 writes per second.
+ *
+ * <p>A node is <em>busy</em> from 1000 writes per second on. If it has more than 16 groups, it then
+ * counts as flooded, and its groups batch from their first write on. Entries then also stand in for
+ * a heartbeat that is due within half an interval.
  *
  * <p>A follower may then wait one and a half intervals for its leader.
  *
- * <p>A node with more than 8 groups is <em>loaded</em> from a fifth of these writes on, and for a
+ * <p>A node with more than 8 groups is <em>loaded</em> from 200 writes in a second on, and for a
  * second longer. Its groups may then send slow heartbeats ({@link HeartbeatTimer}).
  */
 public final class WriteLoad {
   /** Writes are counted in windows of this length. */
   static final Duration WINDOW = Duration.ofMillis(50);
 
+  private static final int BUSY_PER_STEADY = 5;
+  private static final int FLOODED_PER_BUSY = 4;
   private static final int WINDOWS_OF_LOAD = 20;
   private static final int BATCH_DELAYS_OF_A_WAVE = 10;
   private static final int MOST_SETS_OF_NODES = 1024;
@@ -39,7 +46,9 @@ public final class WriteLoad {
   private long period;
   private long writesInPeriod;
   private volatile long loadedPeriod = Long.MIN_VALUE;
+  private volatile long steadyWindow = Long.MIN_VALUE;
   private volatile long busyWindow = Long.MIN_VALUE;
+  private volatile long floodedWindow = Long.MIN_VALUE;
 
   /**
    * @param threshold so many writes in one window make the node busy, until the next one ends
@@ -57,10 +66,7 @@ public final class WriteLoad {
     this.manyReplicas = manyReplicas;
   }
 
-  /**
-   * Returns one that is busy from 1000 writes per second on. With 200, a lone writer would be 13 %
-   * faster, but the watches at its followers would be 40 ms late and more.
-   */
+  /** Returns one that is busy from 1000 writes per second on. */
   public static WriteLoad standard() {
     return new WriteLoad(50);
   }
@@ -69,11 +75,14 @@ public final class WriteLoad {
     long now = windowAt(nowNanos);
     writes = now == window ? writes + count : count;
     window = now;
+    if (writes * BUSY_PER_STEADY >= threshold) steadyWindow = now;
     if (writes >= threshold) busyWindow = now;
+    if (writes >= (long) threshold * FLOODED_PER_BUSY) floodedWindow = now;
     long second = Math.floorDiv(now, WINDOWS_OF_LOAD);
     writesInPeriod = second == period ? writesInPeriod + count : count;
     period = second;
-    if (writesInPeriod >= (long) threshold * WINDOWS_OF_LOAD / 5) loadedPeriod = second;
+    if (writesInPeriod >= (long) threshold * WINDOWS_OF_LOAD / BUSY_PER_STEADY)
+      loadedPeriod = second;
   }
 
   synchronized SharedBatches batchesTo(Set<String> nodes, Duration batchDelay) {
@@ -94,6 +103,14 @@ public final class WriteLoad {
 
   boolean isBusy(long nowNanos) {
     return windowAt(nowNanos) <= busyWindow + 1;
+  }
+
+  boolean isSteady(long nowNanos) {
+    return windowAt(nowNanos) <= steadyWindow + 1;
+  }
+
+  boolean isFlooded(int replicas, long nowNanos) {
+    return windowAt(nowNanos) <= floodedWindow + 1 || isCrowded(replicas, nowNanos);
   }
 
   boolean isCrowded(int replicas, long nowNanos) {

@@ -39,6 +39,27 @@ class BusyReplicaTest {
   }
 
   @Test
+  void aLoneWriterMakesAFollowerBatch() {
+    try (ReplicaRig rig = following(10, 3)) {
+      assertThat(applied(rig)).isZero();
+    }
+  }
+
+  @Test
+  void aFollowerThatIsReadAppliesAtOnceUntilItsNodeIsFlooded() {
+    for (int puts : List.of(MANY, 4 * MANY)) {
+      try (ReplicaRig rig = following(puts, 3)) {
+        rig.ask(1, new Operation.Read("k", ReadLevel.EVENTUAL, 0));
+        rig.client.expectMessageClass(ClientReply.Found.class);
+        rig.hear(
+            new RaftMessage.AppendEntries(
+                ReplicaRig.GROUP, 1, ReplicaRig.SECOND, puts, 1, List.of(), 5, 2));
+        assertThat(applied(rig)).isEqualTo(puts == MANY ? 5 : 3);
+      }
+    }
+  }
+
+  @Test
   void aBundleCountsAsItsCalls() {
     try (ReplicaRig rig =
         following(new StoreCommand.Bundle(Collections.nCopies(MANY, PUT)), 1, 1)) {

@@ -104,6 +104,17 @@ class SpareFollowerTest {
   }
 
   @Test
+  void itLearnsOfACommitAtOnceWhileItServesReads() {
+    rig.hear(new RaftMessage.RequestReadIndex(GROUP, 1, THIRD, 7));
+    rig.pass(Duration.ofMillis(100));
+    commitWithTheSecond(2);
+    rig.acknowledge(THIRD, 2, 1);
+    commitWithTheSecond(3);
+    rig.acknowledge(THIRD, 3, 1);
+    assertThat(next(THIRD, message -> message.commitIndex() == 3).entries()).isEmpty();
+  }
+
+  @Test
   void itConfirmsAReadOnlyIfTheOtherFollowerIsSilent() {
     rig.ask(1, new Operation.Read("k", ReadLevel.STRONG, 0));
     next(THIRD, message -> message.round() == 2);

@@ -7,6 +7,16 @@ public interface ReadIndexRule {
   /** True once an entry of the leader's own term is committed: before, it may lag behind. */
   boolean mayOpen(LogTerms log, long committed, long term);
 
+  /** Tells whether the leader may read at its commit index before the round has confirmed it. */
+  default boolean mayReadEarly(LogTerms log, long committed, long term) {
+    return mayOpen(log, committed, term);
+  }
+
+  /** Tells whether the client may have what was read early. */
+  default boolean mayTellEarlyAnswer(boolean isRoundConfirmed) {
+    return isRoundConfirmed;
+  }
+
   /**
    * The round that a read which arrives now has to wait for.
    *

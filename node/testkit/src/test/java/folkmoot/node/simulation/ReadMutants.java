@@ -33,6 +33,25 @@ final class ReadMutants extends MutantFamily {
           }
         });
     add(
+        RaftScripts.EARLY_READ,
+        "thesis §6.4",
+        "a leader reads early before its no-op is committed",
+        new BrokenReads() {
+          @Override
+          public boolean mayReadEarly(LogTerms log, long committed, long term) {
+            return true;
+          }
+        });
+    add(
+        "thesis §6.4",
+        "an early read is answered before its round",
+        new BrokenReads() {
+          @Override
+          public boolean mayTellEarlyAnswer(boolean isRoundConfirmed) {
+            return true;
+          }
+        });
+    add(
         "thesis §6.4",
         "one echo fewer than a majority confirms a round",
         new BrokenReads() {
