@@ -92,9 +92,8 @@ final class SocketNodes implements Transport {
         .start((connection, head, atEnd) -> {
           byte[] body = connection.readBody();
           atEnd.run();
-          answer.complete(
-              new Response(
-                  head.status(), head.headers(), new String(body, StandardCharsets.UTF_8)));
+          String text = new String(body, StandardCharsets.UTF_8);
+          Relay.lastStep(() -> answer.complete(new Response(head.status(), head.headers(), text)));
         });
     return answer;
   }
@@ -231,11 +230,14 @@ final class SocketNodes implements Transport {
     void serveParts(NodeConnection connection, Runnable atEnd)
         throws IOException, InterruptedException {
       for (boolean hasMore = true; hasMore && failure == null; ) {
+        if (wanted.isEmpty()) Relay.passOn();
         CompletableFuture<Optional<byte[]>> next = wanted.take();
         Optional<byte[]> bytes = connection.readPart();
         hasMore = bytes.isPresent();
+        boolean isRead = !hasMore || connection.isReusable();
         if (!hasMore) atEnd.run();
-        next.complete(bytes);
+        if (isRead) Relay.lastStep(() -> next.complete(bytes));
+        else next.complete(bytes);
       }
     }
 

@@ -82,7 +82,10 @@ class Threads {
     public void run() {
       thread = Thread.currentThread();
       try {
-        for (Runnable task = take(this); task != null; task = take(this)) task.run();
+        for (Runnable task = take(this); task != null; task = take(this)) {
+          Relay.passOn();
+          task.run();
+        }
       } finally {
         onEnd(this);
       }
@@ -100,7 +103,7 @@ class Threads {
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  private static Thread daemon(Runnable task, String name) {
+  static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;
@@ -120,13 +123,15 @@ class Threads {
     if (!permits.requests().tryAcquire())
       throw new RejectedExecutionException("this process has " + MAX_REQUESTS + " open requests");
     try {
-      pool.execute(() -> {
-        try {
-          request.run();
-        } finally {
-          permits.requests().release();
-        }
-      });
+      Relay.execute(
+          pool,
+          () -> {
+            try {
+              request.run();
+            } finally {
+              permits.requests().release();
+            }
+          });
     } catch (RejectedExecutionException closed) {
       permits.requests().release();
       throw new RejectedExecutionException("the client is closed", closed);
@@ -179,9 +184,9 @@ class Threads {
     }
   }
 
-  /** Runs a task behind the callbacks that wait. */
+  /** Runs a task that does not block, behind the callbacks that wait. */
   void enqueue(Runnable task) {
-    enqueue(new Callback(Callback.NONE, task));
+    enqueue(new Callback(Callback.NONE, () -> Relay.lastStep(task)));
   }
 
   private synchronized void enqueue(Callback callback) {
@@ -203,7 +208,7 @@ class Threads {
   private void startWorker() {
     worker = new Worker();
     if (isClosed) daemon(worker, "folkmoot-client").start();
-    else pool.execute(worker);
+    else Relay.execute(pool, worker);
   }
 
   private synchronized Runnable take(Worker by) {
