@@ -90,8 +90,12 @@ class Load:
         self.said = ""
 
     def order(self, mode: str, verb: str, counters: int, argument: int) -> int:
-        assert self.process.stdin and self.process.stdout
+        assert self.process.stdin
         print(mode, verb, counters, argument, file=self.process.stdin, flush=True)
+        return self.answer()
+
+    def answer(self) -> int:
+        assert self.process.stdout
         self.said = ""
         for line in self.process.stdout:
             if line.startswith("BENCH "):

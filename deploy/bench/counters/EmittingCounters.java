@@ -20,7 +20,7 @@ public final class EmittingCounters implements EntityProvider {
 
   private static final int ENTITIES = 10_000;
 
-  private static final EntityType<Add, Long, Long> TYPE =
+  static final EntityType<Add, Long, Long> TYPE =
       EntityType.of("emitting", Add.class, Long.class, Long.class, 0L, EmittingCounters::handle)
           .events(Duration.ofDays(1));
 
@@ -54,7 +54,7 @@ public final class EmittingCounters implements EntityProvider {
         });
   }
 
-  private static void read(KeyspaceClient events, int count) {
+  static void read(KeyspaceClient events, int count) {
     Semaphore read = new Semaphore(0);
     try (AutoCloseable unused =
         events.consume(

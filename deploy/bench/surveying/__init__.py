@@ -1,0 +1,1 @@
+"""The operations that `survey` times, and its table."""
