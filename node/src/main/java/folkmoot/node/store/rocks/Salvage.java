@@ -127,22 +127,33 @@ final class Salvage implements RecordCursor {
   /** Returns the highest bound below which the search for the next record meets no damage. */
   private byte[] firstDamaged() {
     return last(
-        new byte[0], bound -> Arrays.compareUnsigned(bound, from) <= 0 || isIntact(from, bound));
+        new byte[0],
+        bound -> Arrays.compareUnsigned(bound, from) <= 0 || damageIn(from, bound).isEmpty());
   }
 
-  /** Tries ever further keys, so that the intact records between two damaged blocks are found. */
+  /** Passes one damaged block after the other, so that intact records between two are found. */
   private byte[] firstIntactAfter(byte[] damaged) {
+    byte[] next = damaged;
+    do next = firstBeyond(next, damageAt(next));
+    while (!Arrays.equals(next, AFTER_ALL) && damageAt(next).isPresent());
+    return next;
+  }
+
+  /** Tries ever further keys, until one does not meet this damage. */
+  private byte[] firstBeyond(byte[] damaged, Optional<String> damage) {
+    Predicate<byte[]> meetsIt = each -> damage.isPresent() && damageAt(each).equals(damage);
     byte[] below = damaged;
-    if (damaged.length < LONGEST_KEY && isIntact(extended(damaged, 0))) return extended(damaged, 0);
+    if (damaged.length < LONGEST_KEY && !meetsIt.test(extended(damaged, 0)))
+      return extended(damaged, 0);
     for (int length = Math.min(damaged.length, LONGEST_KEY - 1); length >= 0; length--) {
       int first = length == damaged.length ? 0 : Byte.toUnsignedInt(damaged[length]) + 1;
       for (int next = first; next <= 0xff; next++) {
-        byte[] intact = extended(Arrays.copyOf(damaged, length), next);
-        if (isIntact(intact)) {
-          byte[] lastDamaged = last(below, each -> !isIntact(each));
-          return lastDamaged.length < LONGEST_KEY ? extended(lastDamaged, 0) : intact;
+        byte[] beyond = extended(Arrays.copyOf(damaged, length), next);
+        if (!meetsIt.test(beyond)) {
+          byte[] lastDamaged = last(below, meetsIt);
+          return lastDamaged.length < LONGEST_KEY ? extended(lastDamaged, 0) : beyond;
         }
-        below = intact;
+        below = beyond;
       }
     }
     return AFTER_ALL;
@@ -160,17 +171,20 @@ final class Salvage implements RecordCursor {
     return found;
   }
 
-  private boolean isIntact(byte[] one) {
-    return isIntact(one, extended(one, 0));
+  private Optional<String> damageAt(byte[] one) {
+    return damageIn(one, extended(one, 0));
   }
 
-  private boolean isIntact(byte[] lower, byte[] upper) {
+  /**
+   * Returns what RocksDB says of the first damage in a range. That names the file and the block.
+   */
+  private Optional<String> damageIn(byte[] lower, byte[] upper) {
     try (RecordCursor cursor = open(lower, upper)) {
       cursor.next();
-      return true;
+      return Optional.empty();
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
-      return false;
+      return Optional.of(failed.getMessage());
     }
   }
 
