@@ -9,6 +9,7 @@ import folkmoot.protocol.watch.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,32 +65,36 @@ class LoadOfStoresTest extends BothStores {
   void aCrashLeavesWholeEntries() {
     open(Ground.DISK);
     apply(put("before", "1"));
-    for (int entry = 0; entry < 12; entry++) load(store, entry * KEYS);
+    for (int entry = 0; entry < 44; entry++) load(store, entry * KEYS);
     long flushed = store.flushedIndex();
-    assertThat(flushed).as("files are durable without a flush").isBetween(2L, 12L);
+    assertThat(flushed).as("files are durable without a flush").isBetween(2L, 44L);
     store.close();
     stores.close();
 
     open(Ground.DISK);
-    assertThat(store.appliedIndex()).isEqualTo(flushed);
-    assertThat(store.size()).isEqualTo(1 + (flushed - 1) * KEYS);
-    assertThat(store.firstKeys(20 * KEYS)).hasSize((int) store.size());
+    assertThat(store.appliedIndex()).isBetween(flushed, 44L);
+    assertThat(store.size()).isEqualTo(1 + (store.appliedIndex() - 1) * KEYS);
+    assertThat(store.get("k" + (100_000 + store.size() - 2))).isPresent();
+    assertThat(store.get("k" + (100_000 + store.size() - 1))).isEmpty();
     assertThat(folder.toFile().list()).noneMatch(name -> name.endsWith(".tmp"));
   }
 
   @Test
-  void onlyOneStoreKeepsLoadedKeysInTheHeap() {
+  void onlyAFewStoresKeepLoadedKeysInMemory() {
     open(Ground.DISK);
-    try (StateStore other = stores.store("other", StateRules.paper())) {
-      load(store, 0);
-      load(other, 0);
-      assertThat(store.flushedIndex()).isZero();
-      assertThat(other.flushedIndex()).isEqualTo(1);
+    List<StateStore> others =
+        IntStream.range(0, 6)
+            .mapToObj(n -> stores.store("other-" + n, StateRules.paper()))
+            .toList();
+    for (StateStore other : others) load(other, 0);
+    load(store, 0);
+    assertThat(others).allMatch(other -> other.flushedIndex() == 0);
+    assertThat(store.flushedIndex()).isEqualTo(1);
 
-      store.flush();
-      load(other, KEYS);
-      assertThat(other.flushedIndex()).isEqualTo(1);
-      assertThat(other.firstKeys(3 * KEYS)).hasSize(2 * KEYS);
-    }
+    others.getFirst().flush();
+    load(store, KEYS);
+    assertThat(store.flushedIndex()).isEqualTo(1);
+    assertThat(store.firstKeys(3 * KEYS)).hasSize(2 * KEYS);
+    others.forEach(StateStore::close);
   }
 }

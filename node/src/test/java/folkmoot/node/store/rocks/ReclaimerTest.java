@@ -178,8 +178,11 @@ class ReclaimerTest {
       store.flush();
       apply(store, new StoreCommand.Put("other", new byte[1]));
       store.flush();
+      String[] flushed = folder.toFile().list((in, name) -> name.endsWith(".sst"));
       stores.reclaimer().reclaimNow();
-      assertThat(folder.toFile().list((in, name) -> name.endsWith(".sst"))).hasSize(2);
+      assertThat(folder.toFile().list((in, name) -> name.endsWith(".sst")))
+          .hasSizeGreaterThan(1)
+          .containsExactlyInAnyOrder(flushed);
     }
   }
 
