@@ -88,9 +88,10 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
   /** The next batch has many new keys, and more such batches will probably follow. */
   protected void expectLoad() {}
 
-  /** Notes that {@link #has} has read the disk, and has found the key. */
-  protected final void onSlowLookup() {
-    count.onSlowLookup();
+  /** Notes that {@link #has} has found its key. */
+  protected final void onFound(boolean isOnDisk) {
+    if (isOnDisk) count.onSlowLookup();
+    else count.onQuickLookup();
   }
 
   /** The content from a key on. The cursor must be closed before the next batch is written. */
@@ -507,11 +508,10 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
     checkOpen();
     if (progress.isExact()) return false;
     try {
-      count
-          .advance(
-              progress.keys(),
-              () -> lasting(RecordLayout.FIRST_USER_KEY, RecordLayout.firstAfterUserKeys()))
-          .ifPresent(keys -> progress = new Progress(progress.applied(), keys));
+      progress =
+          count.advance(
+              progress,
+              () -> lasting(RecordLayout.FIRST_USER_KEY, RecordLayout.firstAfterUserKeys()));
     } catch (StoreFailedException failed) {
       count.stop();
       throw failed;

@@ -308,7 +308,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   @Override
   public boolean has(byte[] key) {
     boolean isFound = value(key) != null;
-    if (isFound) onSlowLookup();
+    if (isFound) onFound(/* isOnDisk= */ true);
     return isFound;
   }
 

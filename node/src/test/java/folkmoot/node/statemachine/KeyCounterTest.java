@@ -94,12 +94,14 @@ class KeyCounterTest {
   @Test
   void aLoadWithoutAnEndIsCountedNowAndThen() {
     fallBehind();
-    for (int second = 0; second < 10 && !store.isSizeExact(); second++) {
+    for (int second = 0; second < 10 && store.size() == OLD_KEYS; second++) {
       put("old", OLD_KEYS);
       passASecond();
+      put("unseen", 1);
       runAllSteps();
     }
-    assertThat(store.size()).isEqualTo(OLD_KEYS + 10);
+    assertThat(store.size()).isEqualTo(OLD_KEYS + 11);
+    assertThat(store.isSizeExact()).as("a put has skipped its lookup during the count").isFalse();
   }
 
   @Test

@@ -135,6 +135,9 @@ class RemotingTransportTest {
   void theLargestOfEachKindCrosses() {
     Peer one = start("node-1", 0, 1);
     Peer two = start("node-2", 0, 1);
+    // The first frame of a peer may mean that it has restarted, and drops what waits for it.
+    two.send(one, WireSamples.timeoutNow(1));
+    one.hear();
     List<WireMessage> largest =
         List.of(
             WireSamples.appendOf(WireSamples.MEBIBYTE),

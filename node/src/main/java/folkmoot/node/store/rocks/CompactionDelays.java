@@ -2,6 +2,7 @@ package folkmoot.node.store.rocks;
 
 import java.util.Map;
 import java.util.WeakHashMap;
+import org.rocksdb.ColumnFamilyMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -16,8 +17,8 @@ import org.rocksdb.RocksDBException;
  * thread.
  *
  * <p>A partition with streams is compacted after up to 16 flushed files instead of 4, while the
- * disk has 1 GiB free for each such partition. Another busy one is compacted after 8, if the node
- * has few partitions, and 1 GiB free for each of them.
+ * disk has 1 GiB free for each such partition. Another busy one waits for one more file for each 16
+ * MiB below level 0, if the node has few partitions, and 1 GiB free for each of them.
  */
 final class CompactionDelays {
   // The defaults of RocksDB, in files of level 0.
@@ -28,12 +29,18 @@ final class CompactionDelays {
   /** A replay of a stream looks into each file. */
   private static final int MOST_FILES = 12;
 
-  private static final int FILES_OF_KEYS = 4;
+  private static final int BYTES_BELOW_PER_FILE = 16 << 20;
+
+  /** RocksDB compacts level 0 at this size, whatever its number of files. It is its default. */
+  private static final long LEVEL_BYTES = 256 << 20;
+
+  /** A flushed file has up to about so much. */
+  private static final long FILE_BYTES = 20 << 20;
 
   /** The database may keep only 256 files open. */
   private static final int MOST_FILES_OF_ALL = 96;
 
-  /** This is four times the size at which RocksDB compacts level 0 whatever its number of files. */
+  /** This is twice the size at which level 0 is compacted after the longest delay. */
   private static final long ROOM_OF_A_FAMILY = 1L << 30;
 
   private final Map<RocksFamily, Integer> delays = new WeakHashMap<>();
@@ -47,9 +54,16 @@ final class CompactionDelays {
   /**
    * Returns how many more files may wait in a busy family without events, among so many families of
    * any kind.
+   *
+   * @param bytesBelow a compaction of level 0 rewrites up to so much beside its own files
    */
-  static int filesOfKeys(long families, long usableBytes) {
-    return files(families, usableBytes) >= FILES_OF_KEYS ? FILES_OF_KEYS : 0;
+  static int filesOfKeys(long families, long usableBytes, long bytesBelow) {
+    return (int) Math.min(files(families, usableBytes), bytesBelow / BYTES_BELOW_PER_FILE);
+  }
+
+  static long bytesBelowLevel0(RocksDB database, RocksFamily family) {
+    ColumnFamilyMetaData files = database.getColumnFamilyMetaData(family.handle());
+    return files.size() - files.levels().getFirst().size();
   }
 
   /** Tells RocksDB only of a change, since it then writes the options of all families. */
@@ -59,6 +73,7 @@ final class CompactionDelays {
         family.handle(),
         MutableColumnFamilyOptions.builder()
             .setLevel0FileNumCompactionTrigger(COMPACTION_FILES + files)
+            .setMaxBytesForLevelBase(LEVEL_BYTES + files * FILE_BYTES)
             .setLevel0SlowdownWritesTrigger(SLOWDOWN_FILES + files)
             .setLevel0StopWritesTrigger(STOP_FILES + files)
             .build());

@@ -80,14 +80,14 @@ final class Reclaimer implements AutoCloseable {
     long usable = folder.toFile().getUsableSpace();
     int ofEvents =
         CompactionDelays.files(all.stream().filter(RocksFamily::hasEvents).count(), usable);
-    int ofKeys = CompactionDelays.filesOfKeys(all.size(), usable);
     for (RocksFamily family : all) {
       if (closed || family.isDamaged() || !family.tryUse()) continue;
       try {
         reclaim(family);
         collectBlobs(family);
         if (family.hasEvents()) delays.set(database, family, ofEvents);
-        else if (family.isBusy()) delays.set(database, family, ofKeys);
+        else if (family.isBusy())
+          delays.set(database, family, delayOfKeys(family, all.size(), usable));
       } catch (RocksDBException failed) {
         if (!closed && !family.isRetired())
           LOG.warn("deleted data in {} stay for now: {}", folder, failed.getMessage());
@@ -95,6 +95,13 @@ final class Reclaimer implements AutoCloseable {
         family.leave();
       }
     }
+  }
+
+  private int delayOfKeys(RocksFamily family, int families, long usableBytes) {
+    // The list of a family's files takes time, and among many families no file may wait.
+    if (CompactionDelays.files(families, usableBytes) == 0) return 0;
+    long below = CompactionDelays.bytesBelowLevel0(database, family);
+    return CompactionDelays.filesOfKeys(families, usableBytes, below);
   }
 
   private void reclaim(RocksFamily family) throws RocksDBException {

@@ -313,11 +313,12 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   public boolean has(byte[] key) {
     Optional<byte[]> buffered = buffer.get(key, 0);
-    if (buffered != null) return buffered.isPresent();
+    if (buffered != null && buffered.isEmpty()) return false;
     // After a restart the cache is empty, and an acknowledged entry must not meet damage only then.
-    if ((!own.isDamaged() && known.contains(key)) || kept(key) != null) return true;
-    boolean isFound = storedHead(key) != null;
-    if (isFound) onSlowLookup();
+    boolean isKnown =
+        buffered != null || (!own.isDamaged() && known.contains(key)) || kept(key) != null;
+    boolean isFound = isKnown || storedHead(key) != null;
+    if (isFound) onFound(/* isOnDisk= */ !isKnown);
     return isFound;
   }
 

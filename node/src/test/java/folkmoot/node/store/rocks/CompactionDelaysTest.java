@@ -10,6 +10,7 @@ import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.StreamRule;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,11 +23,16 @@ import org.junit.jupiter.api.io.TempDir;
 class CompactionDelaysTest {
   private static final long GIB = 1L << 30;
   private static final int FLUSHES = 15;
+  private static final byte[] ONE = {'1'};
 
   @TempDir private Path folder;
 
-  private static void flush(StateStore store, StoreCommand command) {
+  private static void apply(StateStore store, StoreCommand command) {
     store.apply(List.of(new Change(store.appliedIndex() + 1, 1, 0, Optional.of(command))));
+  }
+
+  private static void flush(StateStore store, StoreCommand command) {
+    apply(store, command);
     store.flush();
   }
 
@@ -57,27 +63,38 @@ class CompactionDelaysTest {
   }
 
   @Test
-  void filesOfKeysWaitOnlyAmongFewPartitionsThatAllHaveRoom() {
-    assertThat(CompactionDelays.filesOfKeys(24, 24 * GIB)).isEqualTo(4);
-    assertThat(CompactionDelays.filesOfKeys(24, 23 * GIB)).isZero();
-    assertThat(CompactionDelays.filesOfKeys(25, 1000 * GIB)).isZero();
+  void filesOfKeysWaitOnlyAboveMuchDataAndAmongPartitionsThatAllHaveRoom() {
+    assertThat(CompactionDelays.filesOfKeys(2, 2 * GIB, GIB)).isEqualTo(12);
+    assertThat(CompactionDelays.filesOfKeys(2, 2 * GIB, 40 << 20)).isEqualTo(2);
+    assertThat(CompactionDelays.filesOfKeys(24, 24 * GIB, GIB)).isEqualTo(4);
+    assertThat(CompactionDelays.filesOfKeys(24, 23 * GIB, GIB)).isZero();
   }
 
   @Test
-  void aBusyPartitionKeepsSevenFlushedFiles() {
+  void aBusyPartitionOfSixtyFourMebibytesKeepsSevenFlushedFiles() {
     assumeTrue(folder.toFile().getUsableSpace() > 4 * GIB);
-    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+    Random random = new Random(1);
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, random);
         StateStore store = stores.store("group", StateRules.paper())) {
+      apply(store, new StoreCommand.KeepHistory(new HistoryBounds(1, 1)));
+      for (int key = 0; key < 5200; key++) {
+        byte[] value = new byte[15_000];
+        random.nextBytes(value);
+        apply(store, new StoreCommand.Put("key-" + key, value));
+      }
+      // The garbage of these deletions has the reclaimer compact all files.
+      for (int key = 0; key < 20_000; key++) apply(store, new StoreCommand.Put("gone-" + key, ONE));
+      for (int key = 0; key < 20_000; key++) apply(store, new StoreCommand.Delete("gone-" + key));
+      store.flush();
+      stores.reclaimer().reclaimNow();
+      long compacted = files();
       for (int file = 1; file <= 7; file++) {
-        store.apply(
-            List.of(
-                new Change(
-                    file, 1, 0, Optional.of(new StoreCommand.Put("key", new byte[] {'1'})))));
+        apply(store, new StoreCommand.Put("key", ONE));
         store.startFlush();
         store.flush();
         stores.reclaimer().reclaimNow();
       }
-      assertThat(files()).isEqualTo(7);
+      assertThat(files()).isEqualTo(compacted + 7);
     }
   }
 

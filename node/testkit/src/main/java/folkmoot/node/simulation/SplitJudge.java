@@ -4,6 +4,8 @@ import folkmoot.node.simulation.machine.MachineDisk;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.SortedMapStateStore;
+import folkmoot.node.store.Staging;
+import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
@@ -320,12 +322,26 @@ final class SplitJudge {
             item);
       long expired = child.size() - items.size();
       log.check(
-          expired >= 0 && expired <= parent.size() - ofParent.size(),
+          expired >= 0 && expired <= exactSize(parent) - ofParent.size(),
           "split: %s counts %s keys, and has %s",
           group,
           child.size(),
           items.size());
       return items;
+    }
+  }
+
+  /** The size of a state may lag, but that of its copy does not. */
+  private static long exactSize(StateStore state) {
+    if (state.isSizeExact()) return state.size();
+    try (StateStore copy = SortedMapStateStore.open(new SortedMapStateStore.Medium());
+        StateSnapshot snapshot = state.snapshot()) {
+      Staging staging = copy.stage();
+      for (byte[] piece; (piece = snapshot.read(1 << 16).orElseThrow()).length > 0; )
+        staging.write(piece);
+      staging.complete();
+      copy.install();
+      return copy.size();
     }
   }
 
