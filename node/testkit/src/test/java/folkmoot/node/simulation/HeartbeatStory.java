@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  */
 enum HeartbeatStory {
   KILLED_NODE(HeartbeatStories::killedNode, 120, 180, 120),
-  FROZEN_NODE(HeartbeatStories::frozenNode, 500, 1900, 400, 400),
+  FROZEN_NODE(HeartbeatStories::frozenNode, 500, 2000, 400, 400),
   FREEZE_IN_A_GAP(HeartbeatStories::freezeInAGap, -1, 400, -1),
   LOAD_AFTER_A_REST(HeartbeatStories::loadAfterARest, 900, 900, -1),
   WRITE_AFTER_A_FREEZE(HeartbeatStories::writeAfterAFreeze, 300, 1800, 300),
