@@ -5,6 +5,7 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.RevealRule.Revealed;
 import folkmoot.protocol.store.StoreCommandCodec;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,11 +61,19 @@ final class ReplicatedLog {
         commitIndex);
     long now = replica.clock().nanos();
     load.appended(calls(entries), now);
-    wasBusy = load.isSteady(now) && (hasAppendedRecently(now) || isCrowded());
+    boolean hasMany = areSmall(entries) ? load.isSteady(now) : load.isBusy(now);
+    wasBusy = hasMany && (hasAppendedRecently(now) || isCrowded());
     appendedNanos = now;
     growth.appended(now, entries);
     replica.log().append(truncateFrom, entries);
     if (replica.configurations().appended(truncateFrom, entries)) configurationChanged();
+  }
+
+  /** Large entries share little by a batch, and would only stay longer in the heap. */
+  private static boolean areSmall(List<LogEntry> entries) {
+    for (LogEntry entry : entries)
+      if (entry.encodedBytes() >= HistoryBounds.LARGE_VALUE_BYTES) return false;
+    return true;
   }
 
   private static int calls(List<LogEntry> entries) {

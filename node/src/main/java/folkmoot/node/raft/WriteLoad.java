@@ -11,9 +11,9 @@ import java.util.TreeSet;
  * work for larger batches. Each call of a bundle counts as a write. It is used by many threads.
  *
  * <p>The load is <em>steady</em> from 200 writes per second in all groups of a node on. A group
- * that keeps getting writes then sends its commit index only with entries or heartbeats, and spares
- * the followers that it does not need ({@link FollowerFeed}). Its followers apply every 40 ms. A
- * read makes them apply at once, and ask the leader if it waits for a commit.
+ * that keeps getting small writes then sends its commit index only with entries or heartbeats, and
+ * spares the followers that it does not need ({@link FollowerFeed}). Its followers apply every 40
+ * ms. A read makes them apply at once, and ask the leader if it waits for a commit.
  *
  * <p>A follower that is read or watched is exempt from all of that, until the node is
  * <em>flooded</em> with 4000 writes per second.

@@ -46,6 +46,13 @@ class BusyReplicaTest {
   }
 
   @Test
+  void aFewLargeEntriesAreAppliedAtOnce() {
+    try (ReplicaRig rig = following(new StoreCommand.Put("k", new byte[16 << 10]), 10, 3)) {
+      assertThat(applied(rig)).isEqualTo(3);
+    }
+  }
+
+  @Test
   void aFollowerThatIsReadAppliesAtOnceUntilItsNodeIsFlooded() {
     for (int puts : List.of(MANY, 4 * MANY)) {
       try (ReplicaRig rig = following(puts, 3)) {

@@ -61,9 +61,9 @@ final class CompactionDelays {
     return (int) Math.min(files(families, usableBytes), bytesBelow / BYTES_BELOW_PER_FILE);
   }
 
-  static long bytesBelowLevel0(RocksDB database, RocksFamily family) {
+  static long bytesBelowLevel0(RocksDB database, RocksFamily family) throws RocksDBException {
     ColumnFamilyMetaData files = database.getColumnFamilyMetaData(family.handle());
-    return files.size() - files.levels().getFirst().size();
+    return BlobFiles.of(database, family.handle()).familyBytes() - files.levels().getFirst().size();
   }
 
   /** Tells RocksDB only of a change, since it then writes the options of all families. */

@@ -97,7 +97,8 @@ final class Reclaimer implements AutoCloseable {
     }
   }
 
-  private int delayOfKeys(RocksFamily family, int families, long usableBytes) {
+  private int delayOfKeys(RocksFamily family, int families, long usableBytes)
+      throws RocksDBException {
     // The list of a family's files takes time, and among many families no file may wait.
     if (CompactionDelays.files(families, usableBytes) == 0) return 0;
     long below = CompactionDelays.bytesBelowLevel0(database, family);
