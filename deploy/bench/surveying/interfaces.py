@@ -1,4 +1,5 @@
 """Does one operation through one interface of a cluster, and counts the CPU time of all who take part."""
+import contextlib
 import json
 import os
 import subprocess
@@ -12,6 +13,16 @@ from harness.paths import BENCH
 
 VALUE_BYTES = 256
 PATIENCE = 600.0
+
+
+def seconds_without_compilers(pid: int) -> float:
+    """Linux counts nanoseconds here. The ticks of `stat` are too coarse for a run of the small size."""
+    nanos = time.clock_gettime_ns(~pid << 3 | 2)  # That is the id of clock_getcpuclockid(3).
+    for thread, name in processes.thread_seconds(pid):
+        if name.startswith(processes.COMPILERS):
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                nanos -= int(Path(f"/proc/{pid}/task/{thread}/schedstat").read_text().split()[0])
+    return nanos / 1e9
 
 
 class Interfaces:
@@ -41,8 +52,7 @@ class Interfaces:
         pids = [] if interface == "test kit" else [*self.cluster.pids]
         if interface != "moot":
             pids.append(self.client(interface).process.pid)
-        lasting = sum(processes.cpu_seconds(pid) - processes.compiler_seconds(pid) for pid in pids)
-        return float(lasting + load.spent_by_children())
+        return float(sum(map(seconds_without_compilers, pids)) + load.spent_by_children())
 
     def run(self, interface: str, verb: str, keyspace: str, units: int) -> None:
         if interface == "moot":

@@ -67,7 +67,8 @@ class FarNodeTest {
     ArchivedCluster.Story story = archive -> batches(archive, isArchiverFar);
     assertThat(violations(story, RoundTripRule.STANDARD, 1)).isEmpty();
     NodeRules fixed = NodeRules.STANDARD.with(FIXED_TIMES).with(FIXED_LIMIT_OF_CUTS);
-    assertThat(ArchivedCluster.violations(story, 3, 1, fixed))
+    // On some seeds, a batch with fixed times fails before the archive does.
+    assertThat(ArchivedCluster.violations(story, 3, isArchiverFar ? 1 : 2, fixed))
         .singleElement()
         .asString()
         .contains(failure);
