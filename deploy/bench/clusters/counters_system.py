@@ -115,6 +115,7 @@ class Load:
 class Counters(systems.Folkmoot):
     launcher: Path
     ports: list[Any]
+    pids: list[Any]
 
     def __init__(self, launcher: Path, folder: str, nodes: int = 3) -> None:
         super().__init__(nodes, folder)

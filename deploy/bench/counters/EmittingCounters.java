@@ -56,7 +56,7 @@ public final class EmittingCounters implements EntityProvider {
 
   static void read(KeyspaceClient events, int count) {
     Semaphore read = new Semaphore(0);
-    try (AutoCloseable unused =
+    try (AutoCloseable _ =
         events.consume(
             TYPE,
             "bench",

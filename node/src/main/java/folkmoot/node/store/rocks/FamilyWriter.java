@@ -24,8 +24,10 @@ record FamilyWriter(
     }
   }
 
+  /** An ingestion reads older files, so a damaged family takes the table into its memtable. */
   void toFiles(RecordTable table, SortedFiles.Layout layout) throws RocksDBException {
-    toFiles(table, layout, (key, record) -> record, List.of());
+    if (family.isDamaged()) toMemtable(table);
+    else toFiles(table, layout, (key, record) -> record, List.of());
   }
 
   /** See {@link SortedFiles#ingest}. */
@@ -42,9 +44,10 @@ record FamilyWriter(
     family.countFlush();
   }
 
-  /** Tells whether compactions are behind. RocksDB then slows writes down, but not ingestions. */
-  boolean isThrottled() throws RocksDBException {
-    return database.getLongProperty("rocksdb.actual-delayed-write-rate") > 0
+  /** While compactions are behind, RocksDB slows down the writes to memtables, but no ingestion. */
+  boolean needsMemtable() throws RocksDBException {
+    return family.isDamaged()
+        || database.getLongProperty("rocksdb.actual-delayed-write-rate") > 0
         || database.getLongProperty("rocksdb.is-write-stopped") > 0;
   }
 }

@@ -42,7 +42,7 @@ final class Ingestion {
     }
   }
 
-  /** Returns when the table is in RocksDB, durably. */
+  /** Returns when the table is in RocksDB. */
   void finish() throws RocksDBException {
     Carrier.passOn();
     synchronized (this) {

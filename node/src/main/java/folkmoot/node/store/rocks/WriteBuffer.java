@@ -171,7 +171,7 @@ final class WriteBuffer implements AutoCloseable {
       onFlush();
     }
     onWritten.run();
-    if (!isBusy || memory.largeShare() == 0 || writer.isThrottled()) return;
+    if (!isBusy || memory.largeShare() == 0 || writer.needsMemtable()) return;
     active = (spare == null ? active : spare).enlarged();
     spare = null;
   }

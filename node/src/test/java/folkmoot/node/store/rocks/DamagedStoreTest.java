@@ -104,6 +104,28 @@ class DamagedStoreTest {
     }
   }
 
+  @Test
+  void aBusyStateThatMeetsDamageStillFlushesWhatItHasApplied() throws IOException {
+    fill(new Random(1));
+    try (RocksStores stores = open();
+        StateStore store = stores.store("damaged", StateRules.paper())) {
+      for (int key = 0; !store.gainsByLaterFlush(); key++)
+        apply(store, new StoreCommand.Put("a-" + key, new byte[1]));
+      for (Path file : stores.tables().live())
+        if (file.toString().endsWith(".sst") && Files.size(file) > 100_000) damageData(file);
+      assertThatThrownBy(store::contentHash).isInstanceOf(StoreFailedException.class);
+      store.flush();
+      assertThat(stores.storedIndex("damaged")).isEqualTo(store.appliedIndex());
+    }
+  }
+
+  /** The index of a table is at its end. */
+  private static void damageData(Path table) throws IOException {
+    byte[] bytes = Files.readAllBytes(table);
+    for (int at = 0; at < bytes.length * 3 / 4; at += 100) bytes[at] = (byte) ~bytes[at];
+    Files.write(table, bytes);
+  }
+
   private static void assertOtherStateServes(RocksStores stores) {
     try (StateStore other = stores.store("other", StateRules.paper())) {
       assertThat(other.get("kept")).isPresent();
