@@ -54,8 +54,17 @@ class SplitSeedsTest {
 
   @Test
   void eachWorkloadLivesThroughTwoSplits() {
+    List<String> wanted =
+        List.of(
+            "cross_committed",
+            "bundle_judged",
+            "bundle_divided",
+            "split_under_faults",
+            "split_reopened",
+            "late_split_call");
     Set<String> events = new TreeSet<>();
-    for (long seed = 1; seed <= 6; seed++) {
+    // Some events are rare, and each change of the schedule moves them to other seeds.
+    for (long seed = 1; seed <= 6 || (seed <= 30 && !events.containsAll(wanted)); seed++) {
       assertThat(sound(seed).violations()).as("seed %d", seed).isEmpty();
       assertThat(sound(seed).faults())
           .as("seed %d", seed)
@@ -63,15 +72,7 @@ class SplitSeedsTest {
           .containsKey("children_compared");
       events.addAll(sound(seed).faults().keySet());
     }
-    assertThat(events)
-        .contains(
-            "cross_committed",
-            "bundle_judged",
-            "bundle_divided",
-            "split_under_faults",
-            "split_reopened",
-            "late_split_call")
-        .anyMatch(event -> event.startsWith("crash_after_"));
+    assertThat(events).containsAll(wanted).anyMatch(event -> event.startsWith("crash_after_"));
   }
 
   @Test
