@@ -337,8 +337,11 @@ final class SplitJudge {
     try (StateStore copy = SortedMapStateStore.open(new SortedMapStateStore.Medium());
         StateSnapshot snapshot = state.snapshot()) {
       Staging staging = copy.stage();
-      for (byte[] piece; (piece = snapshot.read(1 << 16).orElseThrow()).length > 0; )
+      while (true) {
+        byte[] piece = snapshot.read(1 << 16).orElseThrow();
+        if (piece.length == 0) break;
         staging.write(piece);
+      }
       staging.complete();
       copy.install();
       return copy.size();
