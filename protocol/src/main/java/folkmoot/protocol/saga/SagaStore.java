@@ -33,8 +33,8 @@ public interface SagaStore {
   Duration KEPT = Duration.ofDays(7);
 
   /**
-   * Creates a saga. If it fails, its only result is the record that has this id already; if there
-   * is none, too many sagas are unfinished.
+   * Creates a saga. It fails if a record has this id already, or if too many sagas are unfinished.
+   * It reads nothing, since a gateway runs only few transactions with large results at a time.
    */
   default Transaction create(Saga saga, List<SagaStep> steps) {
     String id = saga.id();
@@ -48,8 +48,8 @@ public interface SagaStore {
             new Step.Put(SAGAS + id, record),
             new Step.Put(UNFINISHED + id, record),
             new Step.Increment(COUNT, 1)),
-        List.of(new Step.Get(SAGAS + id)),
-        Integer.MAX_VALUE);
+        List.of(),
+        0);
   }
 
   /** Replaces the record of an unfinished saga, if it still has the version that was read. */

@@ -6,6 +6,7 @@ import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.saga.Saga.State;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,12 @@ class SagaRuleTest {
       new SagaStep("pay", CALL, Optional.of(CALL), Duration.ofSeconds(1), 1);
   private static final SagaStep FINAL =
       new SagaStep("ship", CALL, Optional.empty(), Duration.ofSeconds(1), 0);
+
+  /** A gateway would otherwise create one saga at a time. */
+  @Test
+  void theCreationReadsNothing() {
+    assertThat(SagaStore.STANDARD.create(NEW, List.of(STEP)).readsValues()).isFalse();
+  }
 
   /** The letters: succeeded, rejected, failed, waits; an operator says again, or done. */
   @ParameterizedTest

@@ -22,7 +22,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class KeyPoller {
   static final long MAX_WAIT_MILLIS = 30_000;
 
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  /** Most waits are short, so the pause between two reads begins small, and doubles. */
+  private static final long FIRST_PAUSE_MILLIS = 20;
+
+  private static final long LONGEST_PAUSE_MILLIS = 200;
 
   private final ActorSystem<?> system;
   private final Supplier<Optional<String>> leaving;
@@ -73,6 +76,7 @@ final class KeyPoller {
             key,
             isAwaited,
             wait,
+            FIRST_PAUSE_MILLIS,
             woken -> {
               left.complete(true);
               return then.apply(woken);
@@ -85,12 +89,16 @@ final class KeyPoller {
       String key,
       Predicate<byte[]> isAwaited,
       Duration wait,
+      long pauseMillis,
       Continuation<ServiceRequest> then) {
+    long nextPause = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
     CompletableFuture<Boolean> paused = new CompletableFuture<>();
     system
         .scheduler()
         .scheduleOnce(
-            PAUSE, () -> paused.complete(isOver(request, wait)), system.executionContext());
+            Duration.ofMillis(pauseMillis),
+            () -> paused.complete(isOver(request, wait)),
+            system.executionContext());
     return request.after(
         paused,
         isOver ->
@@ -102,6 +110,6 @@ final class KeyPoller {
                     found ->
                         found.isEmpty() || isAwaited.test(found.get().value())
                             ? then.apply(request)
-                            : poll(request, key, isAwaited, wait, then)));
+                            : poll(request, key, isAwaited, wait, nextPause, then)));
   }
 }

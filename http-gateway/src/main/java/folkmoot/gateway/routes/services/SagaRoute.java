@@ -5,6 +5,7 @@ import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Responses;
@@ -13,7 +14,6 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
@@ -81,27 +81,35 @@ final class SagaRoute {
             now,
             now + request.doubtMillis() + asked.deadlineMillis(),
             request.info().traceContext());
+    JsonWriter created = new JsonWriter(50).field("id", id);
     return request.write(
         request.once(SagaStore.STANDARD.create(Saga.begin(header), asked.steps()), SagaStore.KEPT),
         Optional.empty(),
-        ran -> {
-          JsonWriter created = new JsonWriter(50).field("id", id);
-          if (ran.succeeded()) return request.answer(202, created);
-          StepResult earlier = ran.results().get(0);
-          if (earlier.found())
-            return request.replay(
-                SagaCodec.saga(earlier.value()).header().request().isAlike(header.request()),
-                202,
-                created);
-          return request.answer(
-              429,
-              Responses.error(
-                  "At most "
-                      + SagaStore.MAX_UNFINISHED
-                      + " sagas may be unfinished: wait, or resolve those that are stuck",
-                  "too_many_sagas"),
-              Responses.header("Retry-After", "1"));
-        });
+        ran ->
+            ran.succeeded()
+                ? request.answer(202, created)
+                : request.read(
+                    SagaStore.SAGAS + id,
+                    ReadLevel.STRONG,
+                    earlier ->
+                        earlier.isEmpty()
+                            ? refuseAsTooMany(request)
+                            : request.replay(isSame(earlier.get(), header), 202, created)));
+  }
+
+  private static boolean isSame(ClientReply.Found earlier, Saga.Header header) {
+    return SagaCodec.saga(earlier.value()).header().request().isAlike(header.request());
+  }
+
+  private static CompletionStage<HttpResponse> refuseAsTooMany(ServiceRequest request) {
+    return request.answer(
+        429,
+        Responses.error(
+            "At most "
+                + SagaStore.MAX_UNFINISHED
+                + " sagas may be unfinished: wait, or resolve those that are stuck",
+            "too_many_sagas"),
+        Responses.header("Retry-After", "1"));
   }
 
   CompletionStage<HttpResponse> show(ServiceRequest request, String id) throws BadRequest {
@@ -109,18 +117,17 @@ final class SagaRoute {
     Duration wait =
         Duration.ofMillis(request.query().number("waitMs", 0, KeyPoller.MAX_WAIT_MILLIS, 0));
     request.allowWait(wait);
-    return StoredSaga.read(
+    Predicate<byte[]> hasEnded = value -> !SagaCodec.saga(value).state().isActive();
+    Continuation<StoredSaga> answer =
+        stored -> request.answer(200, SagaAnswers.whole(stored.saga(), stored.steps()));
+    return StoredSaga.readRecord(
         request,
         id,
-        stored ->
-            !stored.saga().state().isActive() || poller.isOver(request, wait)
-                ? request.answer(200, SagaAnswers.whole(stored.saga(), stored.steps()))
+        found ->
+            hasEnded.test(found.value()) || poller.isOver(request, wait)
+                ? StoredSaga.readSteps(request, id, found, answer)
                 : poller.await(
-                    request,
-                    SagaStore.SAGAS + id,
-                    value -> !SagaCodec.saga(value).state().isActive(),
-                    wait,
-                    woken -> show(woken, id)));
+                    request, SagaStore.SAGAS + id, hasEnded, wait, woken -> show(woken, id)));
   }
 
   /** Scans once, so a page may have few sagas or none, and still a cursor. */

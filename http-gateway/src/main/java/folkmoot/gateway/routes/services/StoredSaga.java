@@ -36,19 +36,28 @@ record StoredSaga(Saga saga, long version, List<SagaStep> steps) {
    */
   static CompletionStage<HttpResponse> read(
       ServiceRequest request, String id, Continuation<StoredSaga> then) throws BadRequest {
+    return readRecord(request, id, found -> readSteps(request, id, found, then));
+  }
+
+  /** Does the first half of {@link #read}. */
+  static CompletionStage<HttpResponse> readRecord(
+      ServiceRequest request, String id, Continuation<ClientReply.Found> then) throws BadRequest {
+    return find(request, SagaStore.SAGAS + id, then);
+  }
+
+  /** Does the second half of {@link #read}. */
+  static CompletionStage<HttpResponse> readSteps(
+      ServiceRequest request, String id, ClientReply.Found record, Continuation<StoredSaga> then)
+      throws BadRequest {
     return find(
         request,
-        SagaStore.SAGAS + id,
-        found ->
-            find(
-                request,
-                SagaStore.STEPS + id,
-                steps ->
-                    then.apply(
-                        new StoredSaga(
-                            SagaCodec.saga(found.value()),
-                            found.version(),
-                            SagaCodec.steps(steps.value())))));
+        SagaStore.STEPS + id,
+        steps ->
+            then.apply(
+                new StoredSaga(
+                    SagaCodec.saga(record.value()),
+                    record.version(),
+                    SagaCodec.steps(steps.value()))));
   }
 
   private static CompletionStage<HttpResponse> find(
