@@ -453,6 +453,7 @@ paths:
         Values are kept in one form (RFC 8785, numbers exactly), so that equal values are equal. There is no Idempotency-Key - an update
         whose answer was lost and that is sent again counts twice, where it counts.
       operationId: updateMerging
+      parameters: [{ $ref: "#/components/parameters/prefer" }]
       requestBody:
         required: true
         content:
@@ -3302,7 +3303,7 @@ components:
     MergingType: { enum: [bounded_counter, flag, g_counter, g_set, lww_register, mv_register, or_map, or_set, pn_counter, text] }
     Merged:
       type: object
-      required: [key, type, value, durable, nodes]
+      required: [key, type, durable, nodes]
       properties:
         key: { type: string }
         type: { $ref: "#/components/schemas/MergingType" }

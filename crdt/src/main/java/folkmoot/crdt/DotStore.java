@@ -17,13 +17,13 @@ import java.util.function.Predicate;
  *
  * <p>A change of it is one of these too: the new write, and those that it removes as seen.
  *
- * @param standing under dots that are all in the context
+ * @param standing under dots that are all in the context; the caller must not change it any more
  * @param isCompact whether it is encoded in the {@link CompactForm}. That is part of the value and
  *     survives every merge, so equal values have equal bytes at all replicas
  */
 record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCompact) {
   DotStore {
-    standing = Collections.unmodifiableSortedMap(new TreeMap<>(standing));
+    standing = Collections.unmodifiableSortedMap(standing);
   }
 
   DotStore(SortedMap<Dot, E> standing, DotContext context) {
@@ -55,6 +55,15 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCom
       if (chosen.test(element)) dots.add(dot);
     });
     return dots;
+  }
+
+  /** Returns only the chosen writes. What changes these is the same change as in the whole. */
+  DotStore<E> only(Predicate<E> chosen) {
+    TreeMap<Dot, E> kept = new TreeMap<>();
+    standing.forEach((dot, element) -> {
+      if (chosen.test(element)) kept.put(dot, element);
+    });
+    return new DotStore<>(kept, context, isCompact);
   }
 
   /** A write stands if both have it, or if one has it and the other has not seen it yet. */

@@ -26,6 +26,14 @@ abstract class DottedValue<T extends DottedValue<T, E>, E> extends AbstractDelta
     return with(state.merge(by), Optional.of(change.map(before -> before.merge(by)).orElse(by)));
   }
 
+  /** Implements {@link Divisible#updatedLike} for sets and maps. */
+  public final T updatedLike(T excerpt) {
+    return ((DottedValue<T, E>) excerpt)
+        .change
+        .map(this::changed)
+        .orElseGet(() -> with(state, change));
+  }
+
   /** Returns the change that moves a value into the compact form. */
   final DotStore<E> compaction() {
     return new DotStore<>(new TreeMap<>(), DotContext.EMPTY, true);

@@ -2,6 +2,7 @@ package folkmoot.crdt;
 
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.cluster.ddata.AbstractDeltaReplicatedData;
@@ -14,7 +15,8 @@ import scala.jdk.javaapi.OptionConverters;
  *
  * <p>Immutable. Pekko's own G-Set holds the elements.
  */
-public final class GSet extends AbstractDeltaReplicatedData<GSet, GSet> implements ReplicatedDelta {
+public final class GSet extends AbstractDeltaReplicatedData<GSet, GSet>
+    implements ReplicatedDelta, Divisible<GSet> {
   public static final GSet EMPTY = new GSet(org.apache.pekko.cluster.ddata.GSet.empty());
 
   public static final Codec<GSet> CODEC =
@@ -42,6 +44,20 @@ public final class GSet extends AbstractDeltaReplicatedData<GSet, GSet> implemen
 
   public GSet add(String element) {
     return set.contains(element) ? this : new GSet(set.add(element));
+  }
+
+  @Override
+  public GSet excerpt(Set<String> names) {
+    GSet excerpt = EMPTY;
+    for (String name : names) if (set.contains(name)) excerpt = excerpt.add(name);
+    return excerpt.resetDelta();
+  }
+
+  @Override
+  public GSet updatedLike(GSet excerpt) {
+    GSet all = this;
+    for (String element : excerpt.set.getElements()) all = all.add(element);
+    return all;
   }
 
   /** In the order of their characters. */

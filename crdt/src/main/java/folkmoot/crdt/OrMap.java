@@ -3,6 +3,7 @@ package folkmoot.crdt;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * what was removed of them, so that a field that was removed and put anew can get its old value
  * back.
  */
-public final class OrMap extends DottedValue<OrMap, OrMap.Write> {
+public final class OrMap extends DottedValue<OrMap, OrMap.Write> implements Divisible<OrMap> {
   /**
    * One write to a field.
    *
@@ -121,6 +122,11 @@ public final class OrMap extends DottedValue<OrMap, OrMap.Write> {
   /** Removes the writes to the field that were seen here; nothing if there are none. */
   public OrMap remove(String field) {
     return without(state().remove(seen -> seen.field().equals(field)));
+  }
+
+  @Override
+  public OrMap excerpt(Set<String> names) {
+    return with(state().only(write -> names.contains(write.field())), Optional.empty());
   }
 
   /** Returns the same value in the compact form, which only nodes of level 7 read. */

@@ -1,6 +1,7 @@
 package folkmoot.crdt;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 
 /**
@@ -9,7 +10,7 @@ import java.util.SortedSet;
  *
  * <p>Immutable. Not Pekko's OR-Set, though there is one: see docs/protocol-crdt.md.
  */
-public final class OrSet extends DottedValue<OrSet, String> {
+public final class OrSet extends DottedValue<OrSet, String> implements Divisible<OrSet> {
   public static final OrSet EMPTY = new OrSet(DotStore.empty(), Optional.empty());
 
   private static final CompactForm.Elements<String> COMPACT =
@@ -75,6 +76,11 @@ public final class OrSet extends DottedValue<OrSet, String> {
   /** Removes the adds of this element that were seen here; nothing if there are none. */
   public OrSet remove(String element) {
     return without(state().remove(element::equals));
+  }
+
+  @Override
+  public OrSet excerpt(Set<String> names) {
+    return with(state().only(names::contains), Optional.empty());
   }
 
   /** Returns the same value in the compact form, which only nodes of level 7 read. */

@@ -1,7 +1,10 @@
 package folkmoot.crdt.update;
 
+import static java.util.stream.Collectors.toSet;
+
 import folkmoot.crdt.BoundedCounter;
 import folkmoot.crdt.Codec;
+import folkmoot.crdt.Divisible;
 import folkmoot.crdt.Flag;
 import folkmoot.crdt.GCounter;
 import folkmoot.crdt.GSet;
@@ -215,6 +218,27 @@ public final class ReplicatedType<T extends AbstractDeltaReplicatedData<T, T> & 
     return step.make(value, update, at)
         .orElseGet(() ->
             new Outcome.Refused<>(new Refusal.NoSuchOperation(name, update.name(), operations)));
+  }
+
+  /** Tells whether its values are {@link Divisible}. */
+  public boolean isDivisible() {
+    return empty instanceof Divisible;
+  }
+
+  /**
+   * Makes all updates of a divisible value or none, in about the time of one. After a refusal, some
+   * of them may still be possible one by one.
+   */
+  public Outcome<T> updateAll(T value, List<Update> updates, UpdateContext at) {
+    @SuppressWarnings("unchecked")
+    Divisible<T> whole = (Divisible<T>) value;
+    T excerpt = whole.excerpt(updates.stream().map(UpdateFunctions::subject).collect(toSet()));
+    for (Update update : updates) {
+      Outcome<T> outcome = update(excerpt, update, at);
+      if (!(outcome instanceof Outcome.Made<T> made)) return outcome;
+      excerpt = made.value();
+    }
+    return UpdateFunctions.fitting(codec, whole.updatedLike(excerpt), at).orElseThrow();
   }
 
   @Override

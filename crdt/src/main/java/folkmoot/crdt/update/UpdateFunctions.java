@@ -154,7 +154,14 @@ final class UpdateFunctions {
     return by < 0 ? refused(new Refusal.NegativeAmount(update.name(), by)) : made(count.get());
   }
 
-  private static <T> Optional<Outcome<T>> fitting(Codec<T> codec, T after, UpdateContext at) {
+  /** Returns the element or field of a set or a map that an update concerns. */
+  static String subject(Update update) {
+    if (update instanceof Update.Add add) return add.value();
+    if (update instanceof Update.Put put) return put.field();
+    return update instanceof Update.Remove remove ? remove.what() : "";
+  }
+
+  static <T> Optional<Outcome<T>> fitting(Codec<T> codec, T after, UpdateContext at) {
     int bytes = codec.encode(after).length;
     int most = at.limits().valueBytes();
     return bytes > most ? refused(new Refusal.TooLarge("A value", bytes, most)) : made(after);

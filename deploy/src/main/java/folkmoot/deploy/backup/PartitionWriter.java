@@ -115,7 +115,10 @@ final class PartitionWriter implements AutoCloseable {
   private HttpAnswer apply(BackupRecord update, RetryingClient client) {
     String path = KeyPath.ofKeyspace(keyspace, update.key()) + "/ops?w=all";
     Function<RetryingClient, HttpAnswer> request =
-        node -> ClusterAccess.written(keyspace, node.deliver("POST", path, update.value()));
+        node ->
+            ClusterAccess.written(
+                keyspace,
+                node.deliver("POST", path, update.value(), Map.of("Prefer", "return=minimal")));
     HttpAnswer answer = request.apply(client);
     return ClusterAccess.isError(answer, "oversell")
         ? cluster.askEachWhile("oversell", request)

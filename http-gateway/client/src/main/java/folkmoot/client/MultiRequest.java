@@ -192,7 +192,7 @@ final class MultiRequest {
     StringJoiner listed = new StringJoiner(",");
     for (int id = 0; id < lines.length(); id++)
       listed.add(lines.get(id).request().headers().getOrDefault(CallStamps.HEADER, ""));
-    Map<String, String> headers = new HashMap<>();
+    Map<String, String> headers = new HashMap<>(Request.NO_ECHO);
     if (listed.length() >= lines.length()) headers.put(CallStamps.HEADER, listed.toString());
     String versions =
         TypeVersions.join(

@@ -85,6 +85,24 @@ class CrdtRouteTest {
   }
 
   @Test
+  void anUpdateOmitsTheValueForAClientThatPrefersIt() {
+    String[] minimal = {"Prefer", "return=minimal"};
+    JsonNode told = json(ops("brief", "{'type':'g_set','op':'add','value':1}", minimal));
+    assertThat(told.fieldNames()).toIterable().containsExactly("key", "type", "durable", "nodes");
+
+    String line =
+        """
+        {"id":1,"method":"POST","path":"/v1/keyspaces/stock/keys/brief/ops",\
+        "body":"{\\"type\\":\\"g_set\\",\\"op\\":\\"add\\",\\"value\\":2}"}\
+        """;
+    assertThat(door.send("POST", "/v1/multi", line).body()).contains("[1,2]");
+    assertThat(door.send("POST", "/v1/multi", line, minimal).body())
+        .contains("durable")
+        .doesNotContain("[1,2]");
+    assertThat(door.send("GET", STOCK + "/keys/brief", "", minimal).body()).contains("[1,2]");
+  }
+
+  @Test
   void equalValuesAreEqualHoweverTheyAreWritten() {
     done("forms", "{'type':'g_set','op':'add','value':{'b':1.50,'a':'\\u0041\\n'}}");
     done("forms", "{ 'value' : { 'a':'A\\u000a', 'b':15e-1 } ,'op':'add','type':'g_set'}");

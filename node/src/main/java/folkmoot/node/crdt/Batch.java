@@ -10,7 +10,10 @@ import folkmoot.crdt.update.UpdateContext;
 import folkmoot.protocol.crdt.Copies;
 import folkmoot.protocol.merge.Update;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -20,8 +23,6 @@ import org.apache.pekko.cluster.ddata.ReplicatedDelta;
 /** What is done to a bucket at once. */
 final class Batch {
   private static final int LARGE_CHARACTERS = 8 << 10;
-  private static final List<ReplicatedType<?>> COLLECTIONS =
-      List.of(ReplicatedType.OR_SET, ReplicatedType.OR_MAP);
 
   private final BucketState bucket;
   private final List<BucketWrite> writes;
@@ -74,6 +75,10 @@ final class Batch {
             before,
             key -> joined(type, key, generations.applyAsLong(key), above),
             generations);
+    Map<String, Optional<UpdateResult>> joint =
+        type.isDivisible() && full.isEmpty()
+            ? updateJointly(type, batchUpdate, belongsHere)
+            : Map.of();
     for (BucketWrite write : writes) {
       switch (write.action()) {
         case BucketWrite.Clear _ -> {
@@ -83,6 +88,10 @@ final class Batch {
         case BucketWrite.Count count
             when count.generation() != generations.applyAsLong(write.key()) -> {
           updateResult.add(Optional.of(new UpdateResult.Cleared()));
+          continue;
+        }
+        case BucketWrite.Apply _ when joint.containsKey(write.key()) -> {
+          updateResult.add(joint.get(write.key()));
           continue;
         }
         case BucketWrite.Apply _, BucketWrite.Count _ -> {}
@@ -97,7 +106,7 @@ final class Batch {
                 batchUpdate.editInPlace(
                     write.key(), value -> withoutGrowth(type, value, write, full.get())));
       updateResult.add(outcome.map(made -> UpdateResult.of(type, made)));
-      if (COLLECTIONS.contains(type)) shareIfLarge(write.key());
+      if (type.isDivisible()) shareIfLarge(write.key());
     }
     after = batchUpdate.after();
     changedKeys = after.deltaData().map(delta -> delta.keysFrom("")).orElse(List.of());
@@ -105,6 +114,28 @@ final class Batch {
     for (BucketWrite write : writes)
       if (write.action() instanceof BucketWrite.Clear clear)
         after = after.cleared(write.key(), clear.generation());
+  }
+
+  /**
+   * Makes the updates of each key as one, since each update of a set or map takes time for all of
+   * it. Returns their common result, except for keys that have a single update, or a refusal.
+   */
+  private <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta>
+      Map<String, Optional<UpdateResult>> updateJointly(
+          ReplicatedType<T> type, BatchUpdate<T> batchUpdate, Predicate<BucketWrite> belongsHere) {
+    Map<String, List<Update>> byKey = new LinkedHashMap<>();
+    for (BucketWrite write : writes)
+      if (write.action() instanceof BucketWrite.Apply apply && belongsHere.test(write))
+        byKey.computeIfAbsent(write.key(), _ -> new ArrayList<>()).add(apply.update());
+    Map<String, Optional<UpdateResult>> results = new HashMap<>();
+    byKey.forEach((key, updates) -> {
+      if (updates.size() == 1) return;
+      Optional<Outcome<T>> outcome =
+          batchUpdate.edit(key, value -> type.updateAll(value, updates, at));
+      if (outcome.filter(Outcome.Refused.class::isInstance).isEmpty())
+        results.put(key, outcome.map(made -> UpdateResult.of(type, made)));
+    });
+    return results;
   }
 
   private static Update update(BucketWrite write) {

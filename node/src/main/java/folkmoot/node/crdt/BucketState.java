@@ -51,8 +51,10 @@ final class BucketState {
    * node has written since.
    */
   void hear(Bucket state) {
-    if (untold.isEmpty()) {
+    // The comparison spares a merge, which would decode each changed value.
+    if (untold.isEmpty() || state.equals(latest)) {
       latest = state;
+      untold = Optional.empty();
       return;
     }
     latest = state.mergeData(untold.get());

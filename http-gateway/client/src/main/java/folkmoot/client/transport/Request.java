@@ -15,11 +15,15 @@ public record Request(
   private static final int ECHO_CHARS = 16 << 10;
   private static final String CONTENT_TYPE = "Content-Type";
 
-  /** Asks that the answer to a put does not repeat a large value. A line cannot ask for that. */
+  /** Asks that the answer to a write omits the value. No call of the client reads that. */
+  public static final Map<String, String> NO_ECHO = Map.of("Prefer", "return=minimal");
+
+  /** Adds {@link #NO_ECHO} if the value may be large: to a large put, and to a CRDT update. */
   public Request withoutEcho() {
-    if (!fitsInLine || !method.equals("PUT") || body.length() < ECHO_CHARS) return this;
+    boolean isLarge = method.equals("PUT") ? body.length() >= ECHO_CHARS : path.contains("/ops");
+    if (!fitsInLine || !isLarge) return this;
     Map<String, String> more = new HashMap<>(headers);
-    more.put("Prefer", "return=minimal");
+    more.putAll(NO_ECHO);
     return new Request(method, path, more, body, false);
   }
 

@@ -23,6 +23,15 @@ public final class CrdtBody {
     return others(body, merged.others());
   }
 
+  /** Confirms an update without the value, which may be far larger than the update. */
+  public static JsonWriter confirmed(String key, ClientReply.Merged merged) {
+    return new JsonWriter(key.length() + 100)
+        .field("key", key)
+        .field("type", merged.type())
+        .field("durable", merged.durable())
+        .field("nodes", merged.nodes());
+  }
+
   /** All that a key is. */
   public static JsonWriter written(MergedKey key) {
     JsonWriter body = new JsonWriter(key.size()).field("key", key.key());

@@ -129,7 +129,12 @@ public final class CrdtRoute {
     if (!(answer instanceof Answer.Replied replied)) return answers.failure(request, answer);
     if (replied.reply() instanceof ClientReply.Merged merged)
       return responses.json(
-          request, 200, CrdtBody.written(key, merged), served(merged.served(), breadth));
+          request,
+          200,
+          request.writes() && request.prefersMinimal()
+              ? CrdtBody.confirmed(key, merged)
+              : CrdtBody.written(key, merged),
+          served(merged.served(), breadth));
     if (replied.reply() instanceof ClientReply.Written deleted)
       return responses.json(
           request,

@@ -41,7 +41,7 @@ public final class MultiRoute {
   private static final ContentType LINES =
       ContentTypes.create(MediaTypes.applicationBinary("x-ndjson", true));
   private static final List<String> INHERITED =
-      List.of("x-type-versions", "authorization", "origin", "host", "x-client-id");
+      List.of("x-type-versions", "authorization", "origin", "host", "x-client-id", "prefer");
 
   private final RouteDependencies shared;
   private final Function<HttpRequest, CompletionStage<HttpResponse>> pipeline;
