@@ -124,9 +124,6 @@ class Counters(systems.Folkmoot):
     def environment(self) -> dict[str, str]:
         return {**super().environment(), "PLUGINS_DIR": os.path.join(self.folder, "plugins")}
 
-    def leader_of(self, keyspace: str) -> int:
-        return int(self.leaders(keyspace)[0].removeprefix("node-")) - 1
-
     def total(self, pattern: str) -> float:
         """Adds the values of the metrics that match, over all nodes."""
         return sum(float(value) for node in range(self.nodes)

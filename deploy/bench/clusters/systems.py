@@ -231,6 +231,9 @@ class Folkmoot(Cluster):
         told = json.loads(call(self.ports[0], "GET", f"/v1/keyspaces/{keyspace}")[1])
         return [group["leader"] for group in told["groups"]]
 
+    def leader_of(self, keyspace: str) -> int:
+        return int(self.leaders(keyspace)[0].removeprefix("node-")) - 1
+
     def await_balance(self, keyspace, counts_default=True):
         """Returns when the nodes have stopped handing over the groups of this keyspace and of `default`."""
         def leaders():

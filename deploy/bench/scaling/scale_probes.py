@@ -1,4 +1,4 @@
-"""Measures how long a client waits: for a new leader, for a watch, and for a timer. All results are in ms."""
+"""Measures how long a client waits: for a new leader, a page, a watch, and a timer. All results are in ms."""
 import contextlib
 import http.client
 import itertools
@@ -12,7 +12,7 @@ import uuid
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from statistics import median, mode
-from typing import Any
+from typing import Any, Protocol
 
 from clusters import systems
 from harness import trials
@@ -86,8 +86,21 @@ class LeaderMoved(systems.NotStarted):
     """The trial did not take place, and can be repeated."""
 
 
+class Probed(Protocol):
+    """A cluster, and the keyspace of it that a probe uses."""
+
+    name: str
+    nodes: int
+    ports: list[int]
+
+    @property
+    def keyspace(self) -> str: ...
+
+    def leader_of(self, keyspace: str) -> int: ...
+
+
 @contextlib.contextmanager
-def watching(side: Side, node: int, query: str) -> Iterator[Iterator[dict[str, Any]]]:
+def watching(side: Probed, node: int, query: str) -> Iterator[Iterator[dict[str, Any]]]:
     """Yields the puts that a watch at this node reports."""
     def puts() -> Iterator[dict[str, Any]]:
         last = time.monotonic()
@@ -106,11 +119,23 @@ def watching(side: Side, node: int, query: str) -> Iterator[Iterator[dict[str, A
         yield puts()
 
 
-def connect(side: Side, node: int) -> http.client.HTTPConnection:
+def connect(side: Probed, node: int) -> http.client.HTTPConnection:
     return http.client.HTTPConnection("127.0.0.1", side.ports[node], timeout=trials.LONGEST)
 
 
-def watch(side: Side, seconds: int, pause: float = PAUSE) -> float:
+def page(side: Probed, seconds: int) -> float:
+    """Returns the median time of a page of 100 keys at the leader. The pages begin at random keys of the loads."""
+    waits, end = list[float](), time.monotonic() + seconds
+    with contextlib.closing(connect(side, side.leader_of(side.keyspace))) as leader:
+        while not waits or time.monotonic() < end:
+            began = time.monotonic()
+            path = f"/v1/keyspaces/{side.keyspace}/keys?prefix=k0000{random.randrange(10)}&limit=100"
+            systems.require_done(leader, "GET", path, "")
+            waits.append(time.monotonic() - began)
+    return 1000 * median(waits)
+
+
+def watch(side: Probed, seconds: int, pause: float = PAUSE) -> float:
     """Returns the median time from the start of a put until the watches at all nodes have reported it."""
     key, waits, end = uuid.uuid4().hex, list[float](), time.monotonic() + seconds
     with contextlib.ExitStack() as opened:
