@@ -91,7 +91,7 @@ class Probed(Protocol):
 
     name: str
     nodes: int
-    ports: list[int]
+    ports: list[Any]
 
     @property
     def keyspace(self) -> str: ...
