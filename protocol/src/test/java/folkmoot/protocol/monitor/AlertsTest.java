@@ -333,7 +333,9 @@ class AlertsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(paused),
-            Optional.of(lagging)));
+            Optional.of(lagging),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   @Test
@@ -358,6 +360,8 @@ class AlertsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 
@@ -372,6 +376,8 @@ class AlertsTest {
             waitingTypes,
             unindexed,
             stuckActivities,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));
