@@ -451,9 +451,9 @@ paths:
         remove; `text` insert, delete. Counters take `by`, and grant `to`, a node id; sets and registers take `value`; or_map `field`, and put
         `value`; text takes `position` with `text` or `length`, in Unicode code points. What an operation has no use for is refused.
         Values are kept in one form (RFC 8785, numbers exactly), so that equal values are equal. There is no Idempotency-Key - an update
-        whose answer was lost and that is sent again counts twice, where it counts.
+        whose answer was lost and that is sent again counts twice, where it counts. With the header `Prefer: return=minimal`, the answer
+        omits `value`.
       operationId: updateMerging
-      parameters: [{ $ref: "#/components/parameters/prefer" }]
       requestBody:
         required: true
         content:
