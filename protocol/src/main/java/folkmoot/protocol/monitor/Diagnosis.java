@@ -432,7 +432,7 @@ final class Diagnosis {
     return ofAlert(
         "failing activities",
         AlertType.ACTIVITY_FAILING,
-        "See the errors with moot entity queue. Mend what the worker calls, or end the attempts with moot workflow resolve or moot entity calls.");
+        "See the errors with moot entity calls. Mend what the worker calls, or end the attempts with moot workflow resolve or moot entity calls --delete.");
   }
 
   RunbookStep stuckRuns() {
