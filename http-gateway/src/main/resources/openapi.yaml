@@ -4059,7 +4059,7 @@ components:
         path: { type: string }
         call: { type: string }
         until: { type: integer, format: int64, description: "Milliseconds since 1970." }
-        version: { type: integer, format: int32 }
+        version: { type: integer, format: int64, description: "Of the code that has written it." }
         hasEffect: { type: boolean }
         end: { enum: [succeeded, rejected, unknown, abandoned, timed_out, cancelled] }
         round: { type: integer, format: int64 }

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Turns the calls about entities into those about workflows. The test kit uses it, too. */
+@SuppressWarnings("exports") // Only the node and the test kit use it, and they are no modules.
 public final class Runs {
   private Runs() {}
 

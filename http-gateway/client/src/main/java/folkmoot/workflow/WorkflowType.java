@@ -215,6 +215,7 @@ public final class WorkflowType<I, R> {
   }
 
   @Internal
+  @SuppressWarnings("exports") // Only the node and the test kit call it, and they are no modules.
   public List<StatusIndex<?>> indexes() {
     return values.indexes();
   }
@@ -226,6 +227,7 @@ public final class WorkflowType<I, R> {
 
   /** Returns the type of the entities that are its runs. */
   @Internal
+  @SuppressWarnings("exports") // Only the node and the test kit call it, and they are no modules.
   public EntityType<RunCommand, Run, Void> runs() {
     return runs;
   }
