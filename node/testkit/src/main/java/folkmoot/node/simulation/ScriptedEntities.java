@@ -233,8 +233,7 @@ public final class ScriptedEntities implements AutoCloseable {
           step < 6000 && isBusy() && nodes.wallMillis() < end && world.findings().none();
           step++) runUntil(() -> false, STEP);
       long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
-      long jump = Math.max(0, next - LEAD_MILLIS - nodes.wallMillis());
-      nodes.cluster.members().forEach(machine -> machine.pass(jump));
+      passTo(next - LEAD_MILLIS);
       runUntil(() -> false, Duration.ofMillis(Math.max(0, next - nodes.wallMillis())).plus(STEP));
     }
   }
@@ -317,6 +316,20 @@ public final class ScriptedEntities implements AutoCloseable {
 
   public void install(String nodeId, List<EntityCode<?, ?, ?>> types) {
     nodes.install(machine(nodeId), types);
+  }
+
+  public List<EntityCode<?, ?, ?>> typesOf(String nodeId) {
+    return nodes.typesOf(machine(nodeId));
+  }
+
+  public long wallMillis() {
+    return nodes.wallMillis();
+  }
+
+  /** Moves all wall clocks on to a time, while nothing runs. */
+  public void passTo(long millis) {
+    long jump = Math.max(0, millis - nodes.wallMillis());
+    nodes.cluster.members().forEach(machine -> machine.pass(jump));
   }
 
   public void pause(String nodeId, Duration span) {
