@@ -25,11 +25,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +63,28 @@ class WorkflowToolsIT {
   private static final WorkflowType<Instant, Void> REPORT =
       WorkflowType.of("report", Instant.class, Void.class, (_, _) -> null);
 
+  private static final AtomicInteger ENDLESS_REPLAYS = new AtomicInteger();
+  private static final WorkflowType<Boolean, String> ENDLESS =
+      WorkflowType.of(
+              "endless",
+              Boolean.class,
+              String.class,
+              (flow, waits) -> {
+                if (!waits) return "sound";
+                ENDLESS_REPLAYS.incrementAndGet();
+                while (true) {
+                  try {
+                    return flow.receive(Approved.class).by();
+                  } catch (Throwable _) {
+                    // This is the fault.
+                  }
+                }
+              })
+          .signals(Approved.class);
+  private static final WorkflowType<Void, String> PARENT =
+      WorkflowType.of(
+          "parent", Void.class, String.class, (flow, _) -> flow.child(ENDLESS, "child", true));
+
   @TempDir private static Path folder;
   private static EmbeddedNode node;
 
@@ -70,7 +94,7 @@ class WorkflowToolsIT {
         EmbeddedNode.builder(folder.resolve("node"))
             .ports(FreePorts.next(), FreePorts.next())
             .timeout(PATIENCE)
-            .workflows(ORDER, REPORT)
+            .workflows(ORDER, REPORT, ENDLESS, PARENT)
             .activities(
                 CHARGE
                     .with((_, card) -> {
@@ -89,7 +113,11 @@ class WorkflowToolsIT {
 
   private static KeyspaceClient create(String keyspace) {
     moot(0, "keyspace create " + keyspace + " --content entities --partitions 2");
-    return node.client().keyspace(keyspace);
+    KeyspaceClient created = node.client().keyspace(keyspace);
+    // The client waits until an index is built, and moot does not.
+    for (WorkflowType<?, ?> type : List.of(ORDER, REPORT, ENDLESS, PARENT))
+      Publishers.list(created.runs(type, RunInfo.Phase.STUCK)).join();
+    return created;
   }
 
   private static String moot(int exitCode, String line) {
@@ -222,6 +250,40 @@ class WorkflowToolsIT {
             "cy\twas cancelled with terminated",
             "dan\thas failed with operator");
     assertThat(moot(0, "workflow list cli order --limit 1")).contains("--cursor");
+  }
+
+  @Test
+  void anEndlessLoopTakesOneThreadAndIsNamedInTheAlert() {
+    KeyspaceClient shop = create("loops");
+    shop.workflow(PARENT, "a").start(null).join();
+    awaitText("workflow list loops endless --phase stuck", "child\tis stuck with endless");
+    WorkflowRef<Boolean, String> child = shop.workflow(ENDLESS, "child");
+    for (int time = 0; time < 5; time++) child.signal(new Approved("bob")).join();
+    assertThat(ENDLESS_REPLAYS).hasValue(1);
+    Poll.until(
+        "the alert",
+        () -> get("/v1/alerts").matches("(?s).*are stuck: [^\"]*endless[^\"]*child.*"));
+    WorkflowRef<Boolean, String> other = shop.workflow(ENDLESS, "other");
+    other.start(false).join();
+    assertThat(other.result(PATIENCE).join()).isEqualTo("sound");
+  }
+
+  private static String get(String path) throws IOException {
+    try (var in = URI.create(GrowingData.url(node.httpPort()) + path).toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  void aStepWhoseCallIsDeletedDoesNotLookRejected() {
+    create("ended");
+    moot(0, "workflow start ended order ann 'down'");
+    awaitText("workflow show ended order ann", "next at");
+    String call = moot(0, "entity calls ended").lines().toList().get(1).split(" ", -1)[0];
+    moot(0, "entity calls ended --delete " + call);
+    awaitText("workflow show ended order ann", "is stuck with no_result at 1");
+    moot(0, "workflow retry ended order ann");
+    awaitText("workflow show ended order ann", "waits for charge");
   }
 
   @Test

@@ -74,8 +74,7 @@ final class Recorder {
       throw stick(Problem.CODE_FAILED, "", "The context is used by another thread: use parallel");
     if (!isClosed()) return;
     // No thread can be killed. Once its host has given it up, it shall at least use no processor.
-    if (++lateCalls > MOST_LATE_CALLS && Thread.interrupted())
-      LockSupport.parkNanos(Long.MAX_VALUE);
+    if (++lateCalls > MOST_LATE_CALLS && Thread.interrupted()) LockSupport.park();
     throw new Unwind();
   }
 

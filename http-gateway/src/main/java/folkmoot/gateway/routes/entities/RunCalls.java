@@ -48,9 +48,7 @@ record RunCalls(RouteDependencies shared, EntityRoute entities, RequestInfo requ
   }
 
   static boolean isWorkflow(Collection<OfferedCode> offered) {
-    return offered.stream()
-        .flatMap(code -> code.details().stream())
-        .anyMatch(details -> details.indexes().contains(Run.PHASE_INDEX));
+    return offered.stream().anyMatch(code -> code.indexes().contains(Run.PHASE_INDEX));
   }
 
   /**

@@ -41,8 +41,9 @@ final class EntityReplay {
   /** A message, and its place among those of its sender. */
   private record Sent(Message message, EntityId from, long place) {}
 
-  private static final Set<String> REPAIRS =
-      Set.of(RunCommand.RetryRun.class.getSimpleName(), RunCommand.RewindRun.class.getSimpleName());
+  private static final List<String> REPAIRS =
+      List.of(
+          RunCommand.RetryRun.class.getSimpleName(), RunCommand.RewindRun.class.getSimpleName());
 
   private final ViolationLog log;
   private final CallJudge calls;
