@@ -165,6 +165,11 @@ public final class Entities implements Consumer<ClientRequest> {
     return node.hosts();
   }
 
+  /** Looks for work now. A simulation calls it after it has moved the clocks on. */
+  public void poll() {
+    partitions.tell(new EntityPartitions.PollFrom(""));
+  }
+
   public boolean hasTypeFromStart(String name) {
     return node.setup().types().stream().anyMatch(code -> code.name().equals(name));
   }

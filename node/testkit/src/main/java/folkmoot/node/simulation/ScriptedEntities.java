@@ -7,6 +7,7 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.entities.StateAnswer;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
@@ -59,8 +60,8 @@ public final class ScriptedEntities implements AutoCloseable {
   /** The default of {@code gateway.scan-max-keys}. */
   private static final int MAX_PAGE = 1000;
 
-  /** The clocks jump to so long before a timer, since the nodes look for timers every 5 s. */
-  private static final long LEAD_MILLIS = 6500;
+  /** The clocks jump to so long before a timer, so that the nodes find it before it is due. */
+  private static final long LEAD_MILLIS = 100;
 
   private static final Duration STEP = Duration.ofMillis(100);
 
@@ -234,6 +235,12 @@ public final class ScriptedEntities implements AutoCloseable {
           step++) runUntil(() -> false, STEP);
       long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
       passTo(next - LEAD_MILLIS);
+      for (SimulatedMachine machine : nodes.cluster.members())
+        nodes
+            .cluster
+            .node(machine)
+            .flatMap(node -> node.actors.entities())
+            .ifPresent(Entities::poll);
       runUntil(() -> false, Duration.ofMillis(Math.max(0, next - nodes.wallMillis())).plus(STEP));
     }
   }
