@@ -28,11 +28,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -64,9 +64,9 @@ public final class EntityCluster implements AutoCloseable {
   final ScriptedEntities cluster;
 
   /** Has what is wrong with the code of workflows that a real node would still run. */
-  private final SortedSet<String> faults;
+  private final NavigableSet<String> faults;
 
-  private EntityCluster(ScriptedEntities.Settings settings, SortedSet<String> faults) {
+  private EntityCluster(ScriptedEntities.Settings settings, NavigableSet<String> faults) {
     this.faults = faults;
     this.seed = settings.seed();
     this.cluster = new ScriptedEntities(settings);
@@ -90,7 +90,7 @@ public final class EntityCluster implements AutoCloseable {
     private final SortedMap<String, BiFunction<String, String, CallResult>> participants =
         new TreeMap<>();
     private final SortedMap<String, ActivityWorker<?, ?>> activities = new TreeMap<>();
-    private final SortedSet<String> faults = new TreeSet<>();
+    private final NavigableSet<String> faults = new TreeSet<>();
     private Instant start = Instant.EPOCH;
     private long seed = 1;
     private String strategy = "raft";

@@ -95,11 +95,12 @@ public final class Cron {
           "A cron expression has at most "
               + MOST_CHARACTERS
               + " characters in five fields: minute, hour, day, month and weekday, as in \"0 2 * * *\"");
-    for (Part part : Part.values()) chosen.put(part, part.parse(fields[part.ordinal()]));
+    Map<Part, String> texts = new EnumMap<>(Part.class);
+    for (Part part : Part.values()) texts.put(part, fields[texts.size()]);
+    texts.forEach((part, text) -> chosen.put(part, part.parse(text)));
     // That is the rule of crontab(5).
     takesEitherDay =
-        !fields[Part.DAY.ordinal()].startsWith("*")
-            && !fields[Part.WEEKDAY.ordinal()].startsWith("*");
+        !texts.get(Part.DAY).startsWith("*") && !texts.get(Part.WEEKDAY).startsWith("*");
     try {
       this.zone = ZoneId.of(zone);
     } catch (DateTimeException unknown) {

@@ -4,6 +4,7 @@ import folkmoot.workflow.StepRejected;
 import folkmoot.workflow.WorkflowContext;
 import folkmoot.workflow.WorkflowType;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -41,11 +42,13 @@ record Program(long seed, String place, int depth) {
           Kind.TIMEOUT,
           Kind.REJECTED_STEP);
 
+  private static final List<Kind> COMPOUNDS = List.copyOf(EnumSet.range(Kind.SEQUENCE, Kind.CHILD));
+
   Kind kind() {
     SplittableRandom random = new SplittableRandom(seed);
     return depth == 0 || random.nextInt(6) == 0
         ? LEAVES.get(random.nextInt(LEAVES.size()))
-        : Kind.values()[random.nextInt(Kind.SEQUENCE.ordinal(), Kind.values().length)];
+        : COMPOUNDS.get(random.nextInt(COMPOUNDS.size()));
   }
 
   List<Program> parts() {
