@@ -4,11 +4,9 @@ import folkmoot.client.FolkmootClient;
 import folkmoot.embedded.EmbeddedNode;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
-import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -134,13 +132,10 @@ public final class FolkmootAutoConfiguration {
   Hosting folkmootHosting(
       Connection connection,
       ObjectProvider<EntityType<?, ?, ?>> types,
-      ObjectProvider<WorkflowType<?, ?>> workflows,
       ObjectProvider<ActivityWorker<?, ?>> workers) {
     return new Hosting(
         connection.node(),
-        Stream.<EntityType<?, ?, ?>>concat(
-                types.stream(), workflows.stream().map(WorkflowType::runs))
-            .toList(),
+        types.stream().toList(),
         workers.stream().toList(),
         properties.duration("stop-wait"));
   }
