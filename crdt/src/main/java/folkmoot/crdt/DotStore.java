@@ -57,7 +57,7 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCom
     return dots;
   }
 
-  /** Returns only the chosen writes. What changes these is the same change as in the whole. */
+  /** Returns only the chosen writes. A change of these can be merged into the whole store. */
   DotStore<E> only(Predicate<E> chosen) {
     TreeMap<Dot, E> kept = new TreeMap<>();
     standing.forEach((dot, element) -> {
