@@ -14,6 +14,7 @@ import folkmoot.node.NodeSupervisor;
 import folkmoot.node.RunningNode;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.plugin.Plugins;
+import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -293,6 +294,16 @@ public final class EmbeddedNode implements AutoCloseable {
       for (EntityType<?, ?, ?> type : types)
         if (entities.putIfAbsent(type.name(), EntityCode.checked(type)) != null)
           throw new IllegalArgumentException("two entity types have the name " + type.name());
+      return this;
+    }
+
+    /**
+     * Adds types of workflows that this node runs.
+     *
+     * @throws IllegalArgumentException if two types of workflows or entities have one name
+     */
+    public Builder workflows(WorkflowType<?, ?>... types) {
+      for (WorkflowType<?, ?> type : types) entities(type.runs());
       return this;
     }
 

@@ -4,9 +4,11 @@ import folkmoot.client.FolkmootClient;
 import folkmoot.embedded.EmbeddedNode;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
+import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -132,10 +134,13 @@ public final class FolkmootAutoConfiguration {
   Hosting folkmootHosting(
       Connection connection,
       ObjectProvider<EntityType<?, ?, ?>> types,
+      ObjectProvider<WorkflowType<?, ?>> workflows,
       ObjectProvider<ActivityWorker<?, ?>> workers) {
     return new Hosting(
         connection.node(),
-        types.stream().toList(),
+        Stream.<EntityType<?, ?, ?>>concat(
+                types.stream(), workflows.stream().map(WorkflowType::runs))
+            .toList(),
         workers.stream().toList(),
         properties.duration("stop-wait"));
   }
