@@ -15,6 +15,7 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.ScriptedEntities;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.workflow.RunInfo;
 import folkmoot.workflow.WorkflowRef;
@@ -66,10 +67,10 @@ public final class EntityCluster implements AutoCloseable {
   /** Has what is wrong with the code of workflows that a real node would still run. */
   private final NavigableSet<String> faults;
 
-  private EntityCluster(ScriptedEntities.Settings settings, NavigableSet<String> faults) {
+  private EntityCluster(ScriptedEntities.Settings settings, EntityRules rules, NavigableSet<String> faults) {
     this.faults = faults;
     this.seed = settings.seed();
-    this.cluster = new ScriptedEntities(settings);
+    this.cluster = new ScriptedEntities(settings, rules);
   }
 
   /** Begins to describe a cluster of 1 to 9 nodes, named {@code node-1} and so on. */
@@ -91,6 +92,7 @@ public final class EntityCluster implements AutoCloseable {
         new TreeMap<>();
     private final SortedMap<String, ActivityWorker<?, ?>> activities = new TreeMap<>();
     private final NavigableSet<String> faults = new TreeSet<>();
+    EntityRules rules = EntityRules.STANDARD;
     private Instant start = Instant.EPOCH;
     private long seed = 1;
     private String strategy = "raft";
@@ -195,6 +197,7 @@ public final class EntityCluster implements AutoCloseable {
                   List.copyOf(activities.values()),
                   new TreeMap<>(participants),
                   maxBacklog),
+              rules,
               faults);
       started.cluster.passTo(start.toEpochMilli());
       if (started.cluster.violations().isEmpty()) return started;
@@ -493,6 +496,17 @@ public final class EntityCluster implements AutoCloseable {
     AutoCloseable reading = cluster.controls.consume(type, consumer, handler);
     requireSound();
     return reading;
+  }
+
+  /**
+   * Begins to split the keyspace, which goes on while time passes. A backup, a restore and {@link
+   * #verify} wait for its end.
+   *
+   * @throws IllegalArgumentException if real nodes would refuse it
+   */
+  public void split(int partitions) {
+    cluster.controls.split(partitions);
+    requireSound();
   }
 
   /** Waits for the open commands, and takes a backup of one instant. It replaces the last one. */

@@ -33,9 +33,9 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
       case RunCommand.CancelRun _ -> draft.phase != RunInfo.Phase.CANCELLED && cancel();
       case RunCommand.CancelChild cancel -> isOpen() && isChildOf(cancel.ticket()) && cancel();
       case RunCommand.Answered answered ->
-          openCall(answered.path(), answered.ticket()).filter(this::answer).isPresent();
+          openCall(answered.ticket()).filter(this::answer).isPresent();
       case RunCommand.ChildEnded ended ->
-          openCall(ended.path(), ended.ticket()).map(call -> endChild(call, ended)).isPresent();
+          openCall(ended.ticket()).map(call -> endChild(call, ended)).isPresent();
       case RunCommand.Wake _ -> draft.phase != null;
       case RunCommand.RetryRun _ -> retry();
       case RunCommand.RewindRun rewind -> rewind(rewind.path());
@@ -119,9 +119,10 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
   }
 
   /** An answer may be late: its step was resolved or rewound, or another run has the id. */
-  private Optional<Entry> openCall(String path, long ticket) {
-    return Optional.ofNullable(draft.journal.get(path))
-        .filter(call -> call.waits() && call.key(draft.origin()).high() == ticket);
+  private Optional<Entry> openCall(long ticket) {
+    return draft.journal.values().stream()
+        .filter(call -> call.waits() && call.ticket() == ticket)
+        .findFirst();
   }
 
   private boolean answer(Entry call) {

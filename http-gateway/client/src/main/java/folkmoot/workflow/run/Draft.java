@@ -132,19 +132,13 @@ final class Draft {
     return put(call.ended(end, isDue ? call.due() : nowMillis, label, value));
   }
 
-  /** Returns what the answer to a call will carry. */
-  RunCommand.Answered answerTo(Entry call) {
-    return new RunCommand.Answered(call.path(), call.key(origin()).high());
-  }
-
   /** Asks the child of an open call to end. */
   void cancelChild(Entry call, Request.Target child) {
-    Hash key = call.key(origin());
     requests.add(
         Request.Message.of(
-            Hash.of(key.toString(), "cancel"),
+            Hash.of(call.key(origin()).toString(), "cancel"),
             child,
-            new RunCommand.CancelChild(key.high()),
+            new RunCommand.CancelChild(call.ticket()),
             Optional.empty()));
     put(call.withCancellation(true));
   }
@@ -189,7 +183,6 @@ final class Draft {
     if (parent == null) return;
     RunCommand ended =
         new RunCommand.ChildEnded(
-            parent.path(),
             parent.ticket(),
             phase,
             fixed.result(),

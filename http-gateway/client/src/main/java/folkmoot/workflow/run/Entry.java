@@ -11,6 +11,7 @@ import java.util.Objects;
  *
  * @param path its place in the code, see {@link Paths}
  * @param hash of its input
+ * @param ticket tells a step, a loop or a parallel from all others, wherever it is in the code
  * @param version of the code that has made it
  * @param due the end of a wait or a deadline, in milliseconds since 1970; 0 for none
  * @param end null while it is open
@@ -26,6 +27,7 @@ public record Entry(
     Kind kind,
     String name,
     long hash,
+    long ticket,
     int version,
     long due,
     End end,
@@ -77,7 +79,7 @@ public record Entry(
   }
 
   /** The names of the fields and their numbers take at most so much. */
-  private static final int FIXED_BYTES = 130;
+  private static final int FIXED_BYTES = 160;
 
   public Entry {
     name = Objects.requireNonNullElse(name, "");
@@ -85,27 +87,27 @@ public record Entry(
     value = Json.orNull(value);
   }
 
-  static Entry open(String path, Kind kind, String name, long hash, int version) {
-    return new Entry(path, kind, name, hash, version, 0, null, 0, "", Json.NULL, 0, false);
+  static Entry open(String path, Kind kind, String name, long hash, long ticket, int version) {
+    return new Entry(path, kind, name, hash, ticket, version, 0, null, 0, "", Json.NULL, 0, false);
   }
 
   Entry until(long millis) {
     return new Entry(
-        path, kind, name, hash, version, millis, end, at, label, value, round, cancelled);
+        path, kind, name, hash, ticket, version, millis, end, at, label, value, round, cancelled);
   }
 
   Entry ended(End how, long millis, String newLabel, Json newValue) {
     return new Entry(
-        path, kind, name, hash, version, due, how, millis, newLabel, newValue, round, cancelled);
+        path, kind, name, hash, ticket, version, due, how, millis, newLabel, newValue, round, cancelled);
   }
 
   Entry inNextRound(Json state, long millis) {
     return new Entry(
-        path, kind, name, hash, version, due, end, millis, label, state, round + 1, cancelled);
+        path, kind, name, hash, ticket, version, due, end, millis, label, state, round + 1, cancelled);
   }
 
   Entry withCancellation(boolean isKnown) {
-    return new Entry(path, kind, name, hash, version, due, end, at, label, value, round, isKnown);
+    return new Entry(path, kind, name, hash, ticket, version, due, end, at, label, value, round, isKnown);
   }
 
   /** Tells whether the run waits for it. */
@@ -121,7 +123,12 @@ public record Entry(
 
   /** Returns what the nonces of its requests follow from, and so its idempotency key. */
   public Hash key(String origin) {
-    return Hash.of(origin, path, kind.name(), name, Long.toString(hash));
+    return Hash.of(origin, Long.toString(ticket));
+  }
+
+  /** Returns what the answer to it will carry. */
+  RunCommand.Answered answer() {
+    return new RunCommand.Answered(ticket);
   }
 
   int bytes() {

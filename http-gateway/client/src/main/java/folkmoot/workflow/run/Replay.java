@@ -52,7 +52,7 @@ final class Replay implements WorkflowContext {
     this.recorder = new Recorder(draft, warnings);
     this.steps = new Steps(type, id, draft, recorder, site);
     this.values = new RunValues(type.runs());
-    this.branch = new Branch(draft.startedMillis());
+    this.branch = new Branch(draft.origin(), draft.startedMillis());
   }
 
   /**
@@ -310,7 +310,7 @@ final class Replay implements WorkflowContext {
 
   private <T, R> List<R> branches(List<T> items, Function<? super T, ? extends R> code) {
     Branch outer = branch;
-    String path = frame(steps.next(outer, Kind.PARALLEL, "of " + items.size(), 0)).path();
+    Entry parallel = frame(steps.next(outer, Kind.PARALLEL, "of " + items.size(), 0));
     List<R> results = new ArrayList<>();
     List<RuntimeException> failures = new ArrayList<>();
     boolean waits = false;
@@ -318,7 +318,7 @@ final class Replay implements WorkflowContext {
     long endMillis = outer.nowMillis;
     for (int number = 0; number < items.size(); number++) {
       T item = items.get(number);
-      branch = outer.fork(path, number);
+      branch = outer.fork(parallel, number);
       try {
         results.add(untilEnd(() -> guarded(() -> code.apply(item))));
         frame(steps.next(branch, Kind.END, "", 0));

@@ -41,7 +41,7 @@ public record Run(
       new Run(null, null, null, null, 0, 0, null, null, null, false, 0, null, null);
 
   /** Names the entity that waits for a run, and its call. */
-  public record Parent(String type, String id, String path, long ticket) {}
+  public record Parent(String type, String id, long ticket) {}
 
   /** Holds a signal that the code has not received yet. */
   public record Signal(String name, Json value, long at) {

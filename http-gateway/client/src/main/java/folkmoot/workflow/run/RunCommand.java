@@ -23,15 +23,11 @@ public sealed interface RunCommand {
   /** Passes a cancellation on, if the run is the child of the call with this ticket. */
   record CancelChild(long ticket) implements Inner {}
 
-  /**
-   * Carries the answer to a call.
-   *
-   * @param ticket tells the call from others that have had its path
-   */
-  record Answered(String path, long ticket) implements Inner, Schedule.Command {}
+  /** Carries the answer to the call with this ticket. */
+  record Answered(long ticket) implements Inner, Schedule.Command {}
 
   record ChildEnded(
-      String path, long ticket, RunInfo.Phase phase, Json result, String reason, String text)
+      long ticket, RunInfo.Phase phase, Json result, String reason, String text)
       implements Inner, Schedule.Command {}
 
   /** Comes from the timer, or from a new host that finds the run stuck. */

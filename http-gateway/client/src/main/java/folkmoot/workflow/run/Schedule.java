@@ -123,14 +123,14 @@ public record Schedule(
     Hash key = Hash.of(TYPE_NAME, type, id);
     RunCommand start =
         new RunCommand.StartChild(
-            RunValues.plain(due), new Run.Parent(TYPE_NAME, context.id(), "", key.high()));
+            RunValues.plain(due), new Run.Parent(TYPE_NAME, context.id(), key.high()));
     ((RunHost) context)
         .request(
             Request.Message.of(
                 key,
                 Request.Target.ofAnyVersion(type, id),
                 start,
-                Optional.of(new RunCommand.Answered("", key.high()))));
+                Optional.of(new RunCommand.Answered(key.high()))));
     return new Schedule(
         cron, zone, type, new Cron(cron, zone).after(due).toEpochMilli(), id, key.high());
   }

@@ -57,7 +57,7 @@ final class Steps {
                       activity.name(),
                       input,
                       Objects.requireNonNullElse(deadline, NO_DEADLINE),
-                      draft.answerTo(call)));
+                      call.answer()));
             });
     if (kind == Kind.UNDO && entry.end() == End.REJECTED)
       throw recorder.stick(
@@ -93,7 +93,7 @@ final class Steps {
     Entry call =
         next(branch, kind, nameOf(target.name(), targetId) + " " + name, ofTarget.hash(json, as));
     Optional<RunCommand.Answered> answer =
-        Optional.of(call).filter(_ -> kind == Kind.ASK).map(draft::answerTo);
+        Optional.of(call).filter(_ -> kind == Kind.ASK).map(Entry::answer);
     return enter(
         branch,
         call,
@@ -125,17 +125,16 @@ final class Steps {
             call,
             json,
             () -> {
-              RunCommand.Answered answer = draft.answerTo(call);
               Run.Parent parent =
                   kind == Kind.CHILD
-                      ? new Run.Parent(type.name(), id, call.path(), answer.ticket())
+                      ? new Run.Parent(type.name(), id, call.ticket())
                       : null;
               draft.requests.add(
                   Request.Message.of(
                       call.key(draft.origin()),
                       child,
                       new RunCommand.StartChild(json, parent),
-                      Optional.of(answer)));
+                      Optional.of(call.answer())));
             });
     if (kind == Kind.CHILD && entry.waits() && !entry.cancelled() && isCancellationDue(branch)) {
       recorder.requireRoomInTurn();
@@ -225,7 +224,7 @@ final class Steps {
   }
 
   Entry next(Branch branch, Kind kind, String name, long hash) {
-    return Entry.open(branch.advance(), kind, name, hash, draft.version);
+    return branch.advance(kind, name, hash, draft.version);
   }
 
   /** Returns the recorded entry of a call. A new one begins, unless it is cancelled instead. */

@@ -25,7 +25,10 @@ class StoredFormTest {
             values.write(new Order("å", 0, Set.of("b", "a")), Order.class, ""), Order.class);
 
     assertThat(hash).isEqualTo(Hash.of("{\"name\":\"å\",\"tags\":[\"a\", \"b\"]}").high());
-    assertThat(Entry.open("2#17/1", Entry.Kind.RUN, "charge", 5, 1).key("origin"))
+    Branch run = new Branch("origin", 0);
+    Branch round = run.roundOf(run.advance(Entry.Kind.LOOP, "months", 4, 1));
+    Branch branch = round.fork(round.advance(Entry.Kind.PARALLEL, "of 2", 0, 1), 1);
+    assertThat(branch.advance(Entry.Kind.RUN, "charge", 5, 1).key("origin"))
         .hasToString("10465d2a04d643bbbee782999393bc88");
   }
 

@@ -275,13 +275,17 @@ final class EntityNodes {
     createKeyspace();
   }
 
-  /** Returns when all members know the keyspace. */
   void createKeyspace() {
+    createKeyspace(parts.partitions());
+  }
+
+  /** Returns when all members know the keyspace. */
+  void createKeyspace(int partitions) {
     KeyspaceSettings settings =
         new KeyspaceSettings(
             parts.strategy(),
             KeyspaceSettings.USUAL,
-            parts.partitions(),
+            partitions,
             new TreeSet<>(),
             Optional.empty(),
             new TreeMap<>(Map.of(KeyspaceContent.OPTION, KeyspaceContent.ENTITIES.label())));

@@ -80,7 +80,7 @@ public final class ScriptedEntities implements AutoCloseable {
     this(settings, EntityRules.STANDARD);
   }
 
-  ScriptedEntities(Settings settings, EntityRules rules) {
+  public ScriptedEntities(Settings settings, EntityRules rules) {
     world = Machines.World.of(settings.seed(), Optional.empty());
     nodes =
         new EntityNodes(
@@ -371,6 +371,7 @@ public final class ScriptedEntities implements AutoCloseable {
     heal();
     nodeIds().forEach(this::start);
     awaitCalls();
+    controls.awaitSplit();
   }
 
   /** Heals, starts all nodes, ends a pause, lets all work end, and judges. */

@@ -26,9 +26,10 @@ record Program(long seed, String place, int depth) {
     CHILD
   }
 
-  static final WorkflowType<Program, String> TYPE =
-      WorkflowType.of("program", Program.class, String.class, (flow, program) -> program.play(flow))
-          .signals(Flows.Order.class);
+  static final WorkflowType<Program, String> OLDER = type(1);
+
+  /** It has a further entry before each statement. */
+  static final WorkflowType<Program, String> NEWER = type(2);
 
   private static final List<Kind> LEAVES =
       List.of(
@@ -43,6 +44,13 @@ record Program(long seed, String place, int depth) {
           Kind.REJECTED_STEP);
 
   private static final List<Kind> COMPOUNDS = List.copyOf(EnumSet.range(Kind.SEQUENCE, Kind.CHILD));
+
+  private static WorkflowType<Program, String> type(int version) {
+    return WorkflowType.of(
+            "program", Program.class, String.class, (flow, program) -> program.play(flow, version))
+        .version(version)
+        .signals(Flows.Order.class);
+  }
 
   Kind kind() {
     SplittableRandom random = new SplittableRandom(seed);
@@ -63,7 +71,8 @@ record Program(long seed, String place, int depth) {
   }
 
   /** Runs it as a workflow. The result has those of all its steps. */
-  String play(WorkflowContext flow) {
+  String play(WorkflowContext flow, int version) {
+    if (version == 2 && flow.since(2)) flow.sleep("new", Duration.ZERO);
     return switch (kind()) {
       case STEP -> flow.run(Flows.WORK, place);
       case STEP_WITH_UNDO -> {
@@ -78,8 +87,8 @@ record Program(long seed, String place, int depth) {
       case TIMEOUT -> flow.receive(Flows.Order.class, Duration.ofSeconds(1)).toString();
       case REJECTED_STEP -> flow.run(Flows.WORK, "no " + place);
       case SEQUENCE ->
-          parts().stream().map(part -> part.play(flow)).collect(Collectors.joining(" "));
-      case PARALLEL -> flow.parallel(parts(), part -> part.play(flow)).toString();
+          parts().stream().map(part -> part.play(flow, version)).collect(Collectors.joining(" "));
+      case PARALLEL -> flow.parallel(parts(), part -> part.play(flow, version)).toString();
       case LOOP ->
           flow.loop(
                   "rounds",
@@ -87,23 +96,23 @@ record Program(long seed, String place, int depth) {
                   new Rounds(0, ""),
                   state -> state.done() < parts().size(),
                   state ->
-                      new Rounds(state.done() + 1, state.results() + part(state.done()).play(flow)))
+                      new Rounds(state.done() + 1, state.results() + part(state.done()).play(flow, version)))
               .results();
       case CATCH -> {
         try {
-          yield part(0).play(flow);
+          yield part(0).play(flow, version);
         } catch (StepRejected rejected) {
-          yield rejected.getMessage() + part(1).play(flow);
+          yield rejected.getMessage() + part(1).play(flow, version);
         }
       }
       case FINALLY -> {
         try {
-          yield part(0).play(flow);
+          yield part(0).play(flow, version);
         } finally {
           flow.run(Flows.WORK, place);
         }
       }
-      case CHILD -> flow.child(TYPE, place, part(0));
+      case CHILD -> flow.child(version == 2 ? NEWER : OLDER, place, part(0));
     };
   }
 

@@ -63,6 +63,31 @@ class TrapsTest extends Flows {
   }
 
   @Test
+  void aStepKeepsItsKeyIfNewerCodeMakesACallBeforeItAfterARestore() {
+    var run =
+        start(
+            type((flow, _) -> {
+              flow.sleep("trial", DAY);
+              return flow.run(WORK, "charge") + flow.run(WORK, "charge");
+            }));
+    cluster.backup();
+    cluster.skip(DAY);
+    result(run);
+    var newer =
+        type((flow, _) -> {
+              flow.sleep("trial", DAY);
+              if (flow.since(2)) flow.run(WORK, "check");
+              return flow.run(WORK, "charge") + flow.run(WORK, "charge");
+            })
+            .version(2);
+    cluster.deploy(newer);
+    cluster.restore();
+
+    result(cluster.workflow(newer, "r"));
+    assertThat(effects()).containsExactly("charge", "charge", "check");
+  }
+
+  @Test
   void aLostStartGetsItsFirstKeysUnlessItsInputDiffers() {
     var type = type((flow, _) -> flow.run(WORK, "charge"));
     cluster = builder(type).activities(worker()).start();
