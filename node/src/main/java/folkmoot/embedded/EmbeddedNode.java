@@ -109,7 +109,17 @@ public final class EmbeddedNode implements AutoCloseable {
   public void offer(
       Collection<? extends EntityType<?, ?, ?>> types,
       Collection<? extends ActivityWorker<?, ?>> workers) {
-    offers.offer(types, workers);
+    offer(types, List.of(), workers);
+  }
+
+  /** Does the same, and also for types of workflows. */
+  public void offer(
+      Collection<? extends EntityType<?, ?, ?>> types,
+      Collection<? extends WorkflowType<?, ?>> workflows,
+      Collection<? extends ActivityWorker<?, ?>> workers) {
+    List<EntityType<?, ?, ?>> all = new ArrayList<>(types);
+    workflows.forEach(type -> all.add(type.runs()));
+    offers.offer(all, workers);
   }
 
   /**

@@ -8,7 +8,6 @@ import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -138,9 +137,8 @@ public final class FolkmootAutoConfiguration {
       ObjectProvider<ActivityWorker<?, ?>> workers) {
     return new Hosting(
         connection.node(),
-        Stream.<EntityType<?, ?, ?>>concat(
-                types.stream(), workflows.stream().map(WorkflowType::runs))
-            .toList(),
+        types.stream().toList(),
+        workflows.stream().toList(),
         workers.stream().toList(),
         properties.duration("stop-wait"));
   }
