@@ -96,6 +96,12 @@ public final class PersistenceLoad {
   private PersistenceLoad() {}
 
   public static void main(String[] queryPlugin) throws InterruptedException {
+    // The threads of Pekko would keep the JVM alive, and the benchmark would wait for ever.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, failure) -> {
+          failure.printStackTrace();
+          System.exit(1);
+        });
     PersistenceLoad load = new PersistenceLoad();
     for (Scanner orders = new Scanner(System.in, StandardCharsets.US_ASCII); orders.hasNext(); ) {
       String verb = orders.next();

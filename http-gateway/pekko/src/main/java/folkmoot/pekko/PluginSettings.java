@@ -18,8 +18,9 @@ final class PluginSettings {
   private static final Set<String> SHARED =
       Set.of("urls", "token-file", "ca-file", "timeout", "keyspace", "warn-of-earlier-data");
 
+  /** That class cannot be loaded in an application without {@code pekko-coordination}. */
   private static final ConfigValue LEASE =
-      ConfigValueFactory.fromAnyRef(FolkmootLease.class.getName());
+      ConfigValueFactory.fromAnyRef("folkmoot.pekko.FolkmootLease");
 
   private PluginSettings() {}
 
