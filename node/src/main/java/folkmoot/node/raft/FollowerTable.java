@@ -23,11 +23,15 @@ final class FollowerTable {
 
   private static final int ROUNDS_REMEMBERED = 10_000;
 
+  /** A follower that waits for its vote says so each second. */
+  private static final Duration RECOVERY_REMEMBERED = Duration.ofSeconds(3);
+
   /** Holds what the leader knows of one replica. */
   private final class Row {
     long durable;
     long echoed;
     long heardNanos = sinceNanos;
+    long recoversUntilNanos = sinceNanos;
   }
 
   /**
@@ -65,9 +69,15 @@ final class FollowerTable {
     return true;
   }
 
-  /** The follower has lost what it had after that. */
-  void forgot(Voter voter, long lastIndex) {
+  /** The log of the follower is damaged, and has lost what it had after that. */
+  void forgot(Voter voter, long lastIndex, long nowNanos) {
     row(voter).durable = Math.min(durable(voter), lastIndex);
+    row(voter).recoversUntilNanos = nowNanos + RECOVERY_REMEMBERED.toNanos();
+  }
+
+  /** Returns true if this follower has said lately that its log is damaged. */
+  boolean isRecovering(Voter voter, long nowNanos) {
+    return nowNanos - row(voter).recoversUntilNanos < 0;
   }
 
   /** Up to where this voter's log matches and is on its disk, as far as is known. */

@@ -235,7 +235,7 @@ final class Leader extends ReplicaRole {
   @Override
   void onRecovering(RaftMessage.Recovering message) {
     Voter peer = message.from();
-    followers.forgot(peer, message.lastIndex());
+    followers.forgot(peer, message.lastIndex(), replica.clock().nanos());
     if (!message.wantsTerm()) {
       replicators.tell(peer, log -> new Replicator.Forgotten(message.lastIndex(), log));
     } else if (hasCaughtUp) {

@@ -75,7 +75,8 @@ final class Reconfiguration {
             wanted.revision(),
             wanted.members(),
             learner -> pace.isReady(learner, followers.durable(learner), answers(learner)),
-            this::answers));
+            this::answers,
+            voter -> followers.isRecovering(voter, replica.clock().nanos())));
   }
 
   /**

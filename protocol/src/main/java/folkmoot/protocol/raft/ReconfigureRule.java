@@ -23,6 +23,7 @@ public interface ReconfigureRule {
    * @param isReady whether a learner has {@linkplain #isCaughtUp caught up} or {@linkplain
    *     #keepsPace keeps pace}
    * @param answers whether a replica has answered lately
+   * @param isRecovering whether a replica has said lately that its log is damaged, so it has no vote
    */
   record Facts(
       Voter leader,
@@ -30,7 +31,8 @@ public interface ReconfigureRule {
       long revision,
       SortedSet<Voter> wanted,
       Predicate<Voter> isReady,
-      Predicate<Voter> answers) {}
+      Predicate<Voter> answers,
+      Predicate<Voter> isRecovering) {}
 
   /**
    * Tells whether a leader may append a configuration. Until an entry of its own term is committed,
@@ -113,15 +115,26 @@ public interface ReconfigureRule {
           : Optional.of(new ConfigurationEntry(facts.revision(), present));
     }
     SortedSet<Voter> next = step(voters, facts);
-    if (next.equals(voters) || !Configuration.of(next).isQuorum(facts.answers()))
-      return Optional.empty();
-    return Optional.of(
-        new ConfigurationEntry(facts.revision(), new Configuration(List.of(voters, next))));
+    if (!Configuration.of(next).isQuorum(facts.answers())) return Optional.empty();
+    // A damaged replica gets its vote back only from a leader. So this one stays until then.
+    if (!next.contains(facts.leader()) && !canElect(next, facts)) {
+      next.add(facts.leader());
+      if (!canElect(next, facts)) return Optional.empty();
+    }
+    return next.equals(voters)
+        ? Optional.empty()
+        : Optional.of(
+            new ConfigurationEntry(facts.revision(), new Configuration(List.of(voters, next))));
+  }
+
+  private static boolean canElect(SortedSet<Voter> voters, Facts facts) {
+    return Configuration.of(voters).isQuorum(facts.answers().and(facts.isRecovering().negate()));
   }
 
   private SortedSet<Voter> step(SortedSet<Voter> voters, Facts facts) {
     List<Voter> joining = facts.wanted().stream().filter(each -> !voters.contains(each)).toList();
-    if (joining.isEmpty() && shrinksAtOnce(facts.wanted().size())) return facts.wanted();
+    if (joining.isEmpty() && shrinksAtOnce(facts.wanted().size()))
+      return new TreeSet<>(facts.wanted());
     List<Voter> leaving = new ArrayList<>(voters);
     leaving.removeAll(facts.wanted());
     int size =

@@ -36,7 +36,8 @@ class ReconfigureRuleTest {
                     1,
                     wanted,
                     isReady,
-                    any -> true));
+                    any -> true,
+                    _ -> false));
 
     assertThat(next.apply(fifth::equals)).isEmpty();
     assertThat(next.apply(any -> true).orElseThrow().configuration().majorities())
@@ -54,8 +55,45 @@ class ReconfigureRuleTest {
             1,
             voters(LEADER, FOLLOWER, NEW_DISK),
             NEW_DISK::equals,
-            List.of(LEADER, FOLLOWER, NEW_DISK)::contains);
+            List.of(LEADER, FOLLOWER, NEW_DISK)::contains,
+            _ -> false);
     assertThat(new ReconfigureRule() {}.next(facts).orElseThrow().configuration().majorities())
         .containsExactly(present, voters(SILENT, LEADER, FOLLOWER, NEW_DISK));
+  }
+
+  /** In seed 9100012, the leader left a new voter alone with one that had no vote. */
+  @Test
+  void aLeaderStaysUntilTheOthersCanElectOneOfThem() {
+    SortedSet<Voter> two = voters(LEADER, FOLLOWER);
+    SortedSet<Voter> three = voters(LEADER, FOLLOWER, NEW_DISK);
+    SortedSet<Voter> wanted = voters(FOLLOWER, NEW_DISK);
+
+    assertThat(step(two, wanted, FOLLOWER::equals)).contains(three);
+    assertThat(step(three, wanted, FOLLOWER::equals)).isEmpty();
+    assertThat(step(three, wanted, _ -> false)).contains(wanted);
+    assertThat(step(two, voters(FOLLOWER), FOLLOWER::equals)).isEmpty();
+  }
+
+  /** The leader and the new voter would be no majority of four. */
+  @Test
+  void aLeaderAddsNoVoterAfterWhichNobodyCouldBeElected() {
+    SortedSet<Voter> present = voters(SILENT, LEADER, FOLLOWER);
+
+    assertThat(step(present, voters(SILENT, FOLLOWER, NEW_DISK), FOLLOWER::equals)).isEmpty();
+  }
+
+  private static Optional<SortedSet<Voter>> step(
+      SortedSet<Voter> present, SortedSet<Voter> wanted, Predicate<Voter> isRecovering) {
+    ReconfigureRule.Facts facts =
+        new ReconfigureRule.Facts(
+            LEADER,
+            new ConfigurationEntry(0, Configuration.of(present)),
+            1,
+            wanted,
+            _ -> true,
+            voter -> !voter.equals(SILENT),
+            isRecovering);
+    return new ReconfigureRule() {}.next(facts)
+        .map(entry -> entry.configuration().majorities().getLast());
   }
 }
