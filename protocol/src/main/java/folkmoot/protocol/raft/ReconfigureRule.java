@@ -23,7 +23,8 @@ public interface ReconfigureRule {
    * @param isReady whether a learner has {@linkplain #isCaughtUp caught up} or {@linkplain
    *     #keepsPace keeps pace}
    * @param answers whether a replica has answered lately
-   * @param isRecovering whether a replica has said lately that its log is damaged, so it has no vote
+   * @param isRecovering whether a replica has said lately that its log is damaged, so it has no
+   *     vote
    */
   record Facts(
       Voter leader,
