@@ -18,8 +18,7 @@ from harness.load import of_rate
 from harness.paths import BENCH
 
 SOURCES = os.path.join(BENCH, "counters")
-PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects", "Chains", "EmittingCounters", "RankedEntities",
-             "Steps"]
+PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects", "Chains", "EmittingCounters", "RankedEntities"]
 
 
 class Programs:

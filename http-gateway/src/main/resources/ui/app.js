@@ -18,7 +18,6 @@ import { connect, home } from './streams.js';
 import { shownFrames, timeline } from './timeline.js';
 import { tour, tourButton } from './tour.js';
 import { clock, problem, seconds, select, sentence, symbol, toneOf } from './widgets.js';
-import { workflowsPanel } from './workflows.js';
 
 /**
  * @typedef {object} Scene  Holds what a panel shows.
@@ -37,7 +36,6 @@ const PANELS = [
   ['#key', 'Key', keyPanel],
   ['#services', 'Services', servicesPanel],
   ['#entities', 'Entities', entitiesPanel],
-  ['#workflows', 'Workflows', workflowsPanel],
   ['#logs', 'Logs', logsPanel],
   ['#latency', 'Latency', latencyPanel],
   ['#conflicts', 'Conflicts', conflictsPanel],

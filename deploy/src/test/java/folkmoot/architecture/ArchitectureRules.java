@@ -117,17 +117,17 @@ final class ArchitectureRules {
   private static ArchRule entitiesWithoutClients() {
     return noClasses()
         .that()
-        .resideInAnyPackage(all("entity"), all("workflow"))
+        .resideInAPackage(all("entity"))
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage(all("client"))
                 .and(DescribedPredicate.not(JavaClass.Predicates.simpleName("Consistency"))))
-        .as("entities and workflows know nothing of the client but its levels of consistency");
+        .as("entities know nothing of the client but its levels of consistency");
   }
 
   private static ArchRule everyClassHasAModule() {
     String[] modules =
-        Stream.concat(MODULES.stream(), Stream.of("entity", "workflow"))
+        Stream.concat(MODULES.stream(), Stream.of("entity"))
             .map(ArchitectureRules::all)
             .toArray(String[]::new);
     return classes()
@@ -190,16 +190,11 @@ final class ArchitectureRules {
   private static ArchRule onlyJacksonInClient() {
     return noClasses()
         .that()
-        .resideInAnyPackage(all("client"), all("entity"), all("workflow"))
+        .resideInAnyPackage(all("client"), all("entity"))
         .should()
         .dependOnClassesThat()
         .resideOutsideOfPackages(
-            "java..",
-            "javax.net.ssl..",
-            "com.fasterxml.jackson..",
-            all("client"),
-            all("entity"),
-            all("workflow"))
+            "java..", "javax.net.ssl..", "com.fasterxml.jackson..", all("client"), all("entity"))
         .as("the client stands on the JDK and Jackson");
   }
 
@@ -324,12 +319,7 @@ final class ArchitectureRules {
     return noClasses()
         .that()
         .resideInAnyPackage(
-            all("client"),
-            all("entity"),
-            all("workflow"),
-            all("pekko"),
-            all("deploy.client"),
-            all("deploy.command"))
+            all("client"), all("entity"), all("pekko"), all("deploy.client"), all("deploy.command"))
         .and()
         .haveNameNotMatching(
             ".*\\.(Fields|Values|AnswerCheck|EntityJson|Shape|WholeTextMapper"

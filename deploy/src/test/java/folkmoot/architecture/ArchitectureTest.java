@@ -81,8 +81,7 @@ class ArchitectureTest {
             "pekko",
             "pow",
             "protocol",
-            "testkit",
-            "workflow");
+            "testkit");
     assertThat(tests).isEmpty();
   }
 

@@ -91,11 +91,11 @@ final class EntityTables {
     return table;
   }
 
-  static String text(JsonNode object, String field) {
+  private static String text(JsonNode object, String field) {
     return Terminal.plain(object.path(field).asText());
   }
 
-  static String time(JsonNode object, String field) {
+  private static String time(JsonNode object, String field) {
     return object.has(field)
         ? Instant.ofEpochMilli(object.get(field).asLong())
             .truncatedTo(ChronoUnit.SECONDS)

@@ -72,8 +72,7 @@ record HostParts(
       Input input,
       long seed,
       Set<String> indexes,
-      Optional<String> keyspaceOfNonces,
-      Optional<String> earlierFailure) {
+      Optional<String> keyspaceOfNonces) {
     EntityCode.Options options =
         new EntityCode.Options(
             node.setup().rules(),
@@ -81,8 +80,7 @@ record HostParts(
             clientCode(input),
             node.steps()
                 .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE),
-            node.has(Format.SAFE_DEFAULTS),
-            earlierFailure);
+            node.has(Format.SAFE_DEFAULTS));
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored,

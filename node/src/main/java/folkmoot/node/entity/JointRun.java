@@ -111,13 +111,7 @@ final class JointRun {
           () -> {
             latest =
                 host.run(
-                    group,
-                    stored,
-                    next.command().input(),
-                    next.seed(),
-                    indexes,
-                    Optional.empty(),
-                    Optional.empty());
+                    group, stored, next.command().input(), next.seed(), indexes, Optional.empty());
             return latest.effects();
           });
     }

@@ -138,8 +138,6 @@ public record NodeReport(
    *     19
    * @param paused the keyspaces whose timers, messages and calls an operator has stopped
    * @param laggingConsumers those that do not advance, or keep old events from being deleted
-   * @param stuckRuns some stuck runs of workflows
-   * @param failingActivities those of which one call has been failing for five minutes
    */
   public record Entities(
       int parked,
@@ -149,9 +147,7 @@ public record NodeReport(
       Optional<List<String>> stuckActivities,
       Optional<List<Finding>> findings,
       Optional<List<Finding>> paused,
-      Optional<List<Finding>> laggingConsumers,
-      Optional<List<Finding>> stuckRuns,
-      Optional<List<Finding>> failingActivities) {
+      Optional<List<Finding>> laggingConsumers) {
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
     }

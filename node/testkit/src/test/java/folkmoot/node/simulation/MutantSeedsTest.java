@@ -41,7 +41,6 @@ class MutantSeedsTest {
             StagedLoadsTest.hunts(),
             BackupsTest.hunts(),
             ControlMutantsTest.hunts(),
-            WorkflowMutantsTest.hunts(),
             SplitSeedsTest.hunts(),
             CombinedSimulationTest.hunts(),
             ProgressMutantsTest.hunts(),
