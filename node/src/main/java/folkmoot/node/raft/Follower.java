@@ -154,7 +154,8 @@ final class Follower extends NonLeaderRole {
     if (replica.term() != message.term()) return;
     long durable =
         replica.rules().acknowledge().acknowledged(matchedIndex, replica.log().durableIndex());
-    reply(message, true, durable, 0, 0);
+    long hint = replica.recovery().isUnderWay() ? RaftMessage.AppendEntriesReply.DAMAGED : 0;
+    reply(message, true, durable, 0, hint);
     replica.recovery().matched(message.term(), durable);
     if (isHeartbeat && replica.recovery().isUnderWay() && durable == replica.log().lastIndex())
       askForTerm(message);

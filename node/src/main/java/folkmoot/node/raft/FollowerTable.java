@@ -23,15 +23,12 @@ final class FollowerTable {
 
   private static final int ROUNDS_REMEMBERED = 10_000;
 
-  /** A follower that waits for its vote says so each second. */
-  private static final Duration RECOVERY_REMEMBERED = Duration.ofSeconds(3);
-
   /** Holds what the leader knows of one replica. */
   private final class Row {
     long durable;
     long echoed;
     long heardNanos = sinceNanos;
-    long recoversUntilNanos = sinceNanos;
+    boolean isWhole;
   }
 
   /**
@@ -60,6 +57,7 @@ final class FollowerTable {
   /** Takes an answer of the current term; true if the follower's durable index moved. */
   boolean answered(RaftMessage.AppendEntriesReply reply) {
     Row row = row(reply.from());
+    if (reply.round() >= row.echoed) row.isWhole = reply.showsWholeLog();
     if (reply.round() > row.echoed) {
       row.echoed = reply.round();
       row.heardNanos = sent.getOrDefault(reply.round(), row.heardNanos);
@@ -70,14 +68,13 @@ final class FollowerTable {
   }
 
   /** The log of the follower is damaged, and has lost what it had after that. */
-  void forgot(Voter voter, long lastIndex, long nowNanos) {
+  void forgot(Voter voter, long lastIndex) {
     row(voter).durable = Math.min(durable(voter), lastIndex);
-    row(voter).recoversUntilNanos = nowNanos + RECOVERY_REMEMBERED.toNanos();
   }
 
-  /** Returns true if this follower has said lately that its log is damaged. */
-  boolean isRecovering(Voter voter, long nowNanos) {
-    return nowNanos - row(voter).recoversUntilNanos < 0;
+  /** Returns true for the leader, and for a follower whose latest answer has shown a whole log. */
+  boolean isWhole(Voter voter) {
+    return voter.equals(self) || row(voter).isWhole;
   }
 
   /** Up to where this voter's log matches and is on its disk, as far as is known. */

@@ -235,7 +235,7 @@ final class Leader extends ReplicaRole {
   @Override
   void onRecovering(RaftMessage.Recovering message) {
     Voter peer = message.from();
-    followers.forgot(peer, message.lastIndex(), replica.clock().nanos());
+    followers.forgot(peer, message.lastIndex());
     if (!message.wantsTerm()) {
       replicators.tell(peer, log -> new Replicator.Forgotten(message.lastIndex(), log));
     } else if (hasCaughtUp) {

@@ -76,7 +76,7 @@ final class Reconfiguration {
             wanted.members(),
             learner -> pace.isReady(learner, followers.durable(learner), answers(learner)),
             this::answers,
-            voter -> followers.isRecovering(voter, replica.clock().nanos())));
+            followers::isWhole));
   }
 
   /**

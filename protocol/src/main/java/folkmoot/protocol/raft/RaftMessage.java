@@ -131,7 +131,7 @@ public sealed interface RaftMessage extends WireMessage {
    * @param rejectedIndex on refusal the {@code previousIndex} that was refused
    * @param hintTerm on refusal the term of this log's entry at the refused index, 0 if it has none
    * @param hintIndex on refusal where the leader may try next: the first index of {@code hintTerm},
-   *     or the index after this log's end
+   *     or the index after this log's end. On success it is 0 or {@link #DAMAGED}
    * @param round the round that the answered message bore
    */
   record AppendEntriesReply(
@@ -144,7 +144,15 @@ public sealed interface RaftMessage extends WireMessage {
       long hintTerm,
       long hintIndex,
       long round)
-      implements RaftMessage {}
+      implements RaftMessage {
+    /** Says that the log is damaged, so the sender has no vote. */
+    public static final long DAMAGED = -1;
+
+    /** Tells whether this answer shows that the sender would take part in an election. */
+    public boolean showsWholeLog() {
+      return success && hintIndex != DAMAGED;
+    }
+  }
 
   /** A follower asks the leader for an index to read at (thesis §6.4); many reads share one. */
   record RequestReadIndex(String group, long term, Voter from, long readId)

@@ -23,8 +23,7 @@ public interface ReconfigureRule {
    * @param isReady whether a learner has {@linkplain #isCaughtUp caught up} or {@linkplain
    *     #keepsPace keeps pace}
    * @param answers whether a replica has answered lately
-   * @param isRecovering whether a replica has said lately that its log is damaged, so it has no
-   *     vote
+   * @param isWhole whether a replica has shown that its log is not damaged, so it has a vote
    */
   record Facts(
       Voter leader,
@@ -33,7 +32,7 @@ public interface ReconfigureRule {
       SortedSet<Voter> wanted,
       Predicate<Voter> isReady,
       Predicate<Voter> answers,
-      Predicate<Voter> isRecovering) {}
+      Predicate<Voter> isWhole) {}
 
   /**
    * Tells whether a leader may append a configuration. Until an entry of its own term is committed,
@@ -128,8 +127,9 @@ public interface ReconfigureRule {
             new ConfigurationEntry(facts.revision(), new Configuration(List.of(voters, next))));
   }
 
-  private static boolean canElect(SortedSet<Voter> voters, Facts facts) {
-    return Configuration.of(voters).isQuorum(facts.answers().and(facts.isRecovering().negate()));
+  /** Tells whether these voters could elect one of them now. */
+  default boolean canElect(SortedSet<Voter> voters, Facts facts) {
+    return Configuration.of(voters).isQuorum(facts.answers().and(facts.isWhole()));
   }
 
   private SortedSet<Voter> step(SortedSet<Voter> voters, Facts facts) {

@@ -37,7 +37,7 @@ class ReconfigureRuleTest {
                     wanted,
                     isReady,
                     any -> true,
-                    _ -> false));
+                    _ -> true));
 
     assertThat(next.apply(fifth::equals)).isEmpty();
     assertThat(next.apply(any -> true).orElseThrow().configuration().majorities())
@@ -56,7 +56,7 @@ class ReconfigureRuleTest {
             voters(LEADER, FOLLOWER, NEW_DISK),
             NEW_DISK::equals,
             List.of(LEADER, FOLLOWER, NEW_DISK)::contains,
-            _ -> false);
+            _ -> true);
     assertThat(new ReconfigureRule() {}.next(facts).orElseThrow().configuration().majorities())
         .containsExactly(present, voters(SILENT, LEADER, FOLLOWER, NEW_DISK));
   }
@@ -92,7 +92,7 @@ class ReconfigureRuleTest {
             wanted,
             _ -> true,
             voter -> !voter.equals(SILENT),
-            isRecovering);
+            isRecovering.negate());
     return new ReconfigureRule() {}.next(facts)
         .map(entry -> entry.configuration().majorities().getLast());
   }

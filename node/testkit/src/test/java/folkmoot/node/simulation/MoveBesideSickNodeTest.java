@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.NodeRules;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -18,17 +19,20 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.ReconfigureRule;
+import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A move ends beside a node that is slow or dead, as long as both of its ends have a majority. */
+/** A move ends beside a slow, dead or damaged node, as long as both of its ends have a majority. */
 @Tag("slow")
 @Tag("long")
 class MoveBesideSickNodeTest {
@@ -104,6 +108,57 @@ class MoveBesideSickNodeTest {
       boolean ends = ends(cluster);
       assertThat(isSent).isTrue();
       return ends;
+    }
+  }
+
+  /** Seed 9100012 has shown this. */
+  @Test
+  void aLeaderLeavesOnlyWhenADamagedVoterHasItsVoteAgain() {
+    assertThat(endsBesideADamagedLog(SOUND)).isTrue();
+  }
+
+  @Test
+  void ifItLeftAtOnceNobodyCouldBeElected() {
+    ReconfigureRule hasty =
+        new ReconfigureRule() {
+          @Override
+          public boolean canElect(SortedSet<Voter> voters, Facts facts) {
+            return true;
+          }
+        };
+    assertThat(endsBesideADamagedLog(hasty)).isFalse();
+  }
+
+  /**
+   * The leader is to leave two others. Until then, it does not hear the damaged one ask for a term.
+   */
+  private static boolean endsBesideADamagedLog(ReconfigureRule rule) {
+    try (SplitStoryCluster cluster = start(rule)) {
+      int leader = cluster.leaderOf(cluster.put(0, "key", "1", MAJORITY));
+      AtomicBoolean hasAsked = new AtomicBoolean();
+      cluster.losesMessage =
+          send -> {
+            boolean asks =
+                send.message() instanceof RaftMessage.Recovering notice
+                    && notice.group().equals(cluster.group(0))
+                    && notice.wantsTerm();
+            if (asks) hasAsked.set(true);
+            return asks;
+          };
+      SimulatedMachine damaged = cluster.members().get((leader + 1) % 3);
+      Random chance = new Random(1);
+      cluster.poll(
+          "only a later term can make the damaged log whole",
+          () -> {
+            if (hasAsked.get()) return true;
+            if (damaged.disk().rot(chance)) cluster.machines().crash(damaged, 100);
+            cluster.pass(5000);
+            return false;
+          });
+      move(cluster, List.of(damaged.voter.nodeId(), "node-" + ((leader + 2) % 3 + 1)));
+      cluster.pass(10_000);
+      cluster.heal();
+      return ends(cluster);
     }
   }
 
