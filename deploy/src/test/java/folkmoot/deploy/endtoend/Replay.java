@@ -100,7 +100,9 @@ final class Replay {
       Poll.until(
           () -> "a stamp that is new enough: " + answer.get(),
           () -> {
-            answer.set(renewed(recorded.request()).await(port, recorded.answer().status()));
+            RecordedRequest request = renewed(recorded.request());
+            Answer first = request.await(port, recorded.answer().status());
+            answer.set(LeftOutCommands.complete(request, first, port));
             return !isTooOld(answer.get());
           });
       compare(recorded, recorded.request(), answer.get(), List.of(OF_THE_MOMENT, OF_THE_WRITE));
