@@ -2,12 +2,13 @@
 import functools
 import json
 import shutil
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from clusters import counters_system, journal_system, systems
 from harness import jvm
-from harness.load import Load
+from harness.load import COUNTED, Load
 from harness.paths import BENCH
 from harness.tally import PARTITIONS, Tally
 
@@ -33,13 +34,15 @@ class Checkout(counters_system.Counters):
 
     load = Load()
     command_template = ("POST", "/v1/keyspaces/objects/entities/counter/{key}/Add", '{"atMillis":0}')
+    # wrk gives up before this wait ends, so each answer is that of an ended run.
+    workflow_template = ("PUT", "/v1/keyspaces/runs/workflows/ten/{key}-{unique}?waitMs=30000", "0")
 
     def __init__(self, _nodes: int, folder: str) -> None:
         super().__init__(ROOT / "deploy/moot", folder)
 
     def start(self) -> None:
         self.moot("help")  # The launcher builds the libraries if they are missing.
-        self.programs = counters_system.Programs(self, self.running, ["FolkmootCounters"])
+        self.programs = counters_system.Programs(self, self.running, ["FolkmootCounters", "Steps"])
         super().start()
 
     def arrange(self, load: Any) -> None:
@@ -50,7 +53,7 @@ class Checkout(counters_system.Counters):
             self.drop(before.keyspace)
         if load.operation == "ask":
             self.create(name=load.keyspace, content="entities")
-        elif load.operation == "command":
+        elif load.operation in COUNTED:
             self.create(name=load.keyspace, content="entities", partitions=PARTITIONS)
             self.tally = Tally()
 
@@ -71,21 +74,24 @@ class Checkout(counters_system.Counters):
     def run(self, load: Load, seconds: int) -> dict[str, Any] | None:
         if load.operation == "ask":
             return self.counters.run(load.keys, seconds)
-        if load.operation == "command":
+        if load.operation in COUNTED:
             return self.tally.run(self, load, seconds)
         return self.application.run(seconds) if load.operation == "persist" else None
 
     def check(self) -> None:
-        if self.load.operation != "command":
-            return
-        total, after = 0, ""
+        if self.load.operation == "command":
+            self.tally.check(self.name, sum(each["state"] for each in self.listed("entities/counter?", "entities")))
+        elif self.load.operation == "workflow":
+            self.tally.check(self.name, sum(1 for _ in self.listed("workflows/ten?phase=completed&", "runs")))
+
+    def listed(self, query: str, field: str) -> Iterator[dict[str, Any]]:
+        after = ""
         while True:
-            status, said = self.get(0, f"/v1/keyspaces/{self.load.keyspace}/entities/counter?limit=1000{after}")
+            status, said = self.get(0, f"/v1/keyspaces/{self.load.keyspace}/{query}limit=1000{after}")
             if status != 200:
-                raise systems.NotStarted(f"the list of the counters: {status} {said[:300]!r}")
+                raise systems.NotStarted(f"the list of the {field}: {status} {said[:300]!r}")
             page = json.loads(said)
-            total += sum(entity["state"] for entity in page["entities"])
+            yield from page[field]
             if not page.get("cursor"):
-                break
+                return
             after = "&cursor=" + page["cursor"]
-        self.tally.check(self.name, total)

@@ -18,7 +18,8 @@ from harness.load import of_rate
 from harness.paths import BENCH
 
 SOURCES = os.path.join(BENCH, "counters")
-PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects", "Chains", "EmittingCounters", "RankedEntities"]
+PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects", "Chains", "EmittingCounters", "RankedEntities",
+             "Steps"]
 
 
 class Programs:

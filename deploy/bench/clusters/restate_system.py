@@ -1,4 +1,5 @@
-"""Counters as virtual objects of Restate. All its processes run in a network namespace that has only loopback."""
+"""Counters and workflows in Restate. All its processes run in a network namespace that has only loopback."""
+import collections
 import functools
 import json
 import os
@@ -24,6 +25,13 @@ REPLICATION = 2
 
 # The namespace is new, so all its ports are free. Each node adds its number.
 INGRESS, ADMIN, FABRIC, HANDLER = 8080, 9070, 5122, 9080
+
+# These count what each operation has done.
+TOTALS = {
+    "command": "select coalesce(sum(cast(value_utf8 as bigint)), 0) as total from state",
+    "workflow": "select count(*) as total from sys_invocation where target_service_name = 'ten' "
+                "and completion_result = 'success'",
+}
 
 SETTINGS = """
 cluster-name = "bench"
@@ -89,14 +97,16 @@ class Restate(systems.Cluster):
     fsync_metric = "restate_rocksdb_wal_synced_total"
     has_leader = False
     command_template = ("POST", "/counter/{key}/add", "{}")
+    workflow_template = ("POST", "/ten/{key}-{unique}/run", "0")
+    operation = "command"
 
     def start(self) -> None:
         if not shutil.which("curl"):
             raise systems.NotStarted("curl is not on the PATH")
         server, modules = installed()
-        handler = [node_js(), os.path.join(BENCH, "clusters", "restate_counter.cjs")]
+        handler = [node_js(), os.path.join(BENCH, "clusters", "restate_handlers.cjs")]
         self.inside = self.running.enter_context(namespaces.only_loopback())
-        self.tally = Tally()
+        self.tallies: dict[str, Tally] = collections.defaultdict(Tally)
         self.ports: list[Any] = [INGRESS + node for node in range(self.nodes)]
         self.pids: list[Any] = []
         for node in range(self.nodes):
@@ -147,8 +157,9 @@ class Restate(systems.Cluster):
         return float(sum(systems.samples(text, metric) for text in texts))
 
     def run(self, load: Load, seconds: int) -> dict[str, Any]:
-        return self.tally.run(self, load, seconds, self.inside)
+        self.operation = load.operation
+        return self.tallies[load.operation].run(self, load, seconds, self.inside)
 
     def check(self) -> None:
-        query = "select coalesce(sum(cast(value_utf8 as bigint)), 0) as total from state"
-        self.tally.check(self.name, json.loads(self.ask(ADMIN, "/query", query=query))["rows"][0]["total"])
+        answer = json.loads(self.ask(ADMIN, "/query", query=TOTALS[self.operation]))
+        self.tallies[self.operation].check(self.name, answer["rows"][0]["total"])

@@ -79,6 +79,7 @@ function init()
   if VALUE_BYTES > 1024 and env('BENCH_PREFER') ~= 'no' then wrk.headers['Prefer'] = 'return=minimal' end
   if env('BENCH_TOKEN') then wrk.headers['X-Session-Token'] = env('BENCH_TOKEN') end
   if env('BENCH_AUTHORIZATION') ~= '' then wrk.headers['Authorization'] = env('BENCH_AUTHORIZATION') end
+  if RUN ~= '' and not env('BENCH_PATH'):find('{unique}') then wrk.headers['Idempotency-Key'] = '{unique}' end
   prepare()
 end
 
@@ -105,10 +106,8 @@ function request()
   local key, before, after = random(KEYS) - 1, head, tails[random(#tails)]
   sent = sent + 1
   if MIXED and sent % 2 == 0 then before, after = get_head, get_tail end
-  -- The run, the thread and the count make an idempotency key that no other request has.
-  if RUN ~= '' then
-    after = after:gsub('\r\n', string.format('\r\nIdempotency-Key: %s-%d-%d\r\n', RUN, number, sent), 1)
-  end
+  -- The run, the thread and the count make a text that no other request has.
+  if RUN ~= '' then after = after:gsub('{unique}', string.format('%s-%d-%d', RUN, number, sent), 1) end
   return before .. first[floor(key / 1000000)] .. rest[floor(key / 1000) % 1000] .. rest[key % 1000] .. after
 end
 

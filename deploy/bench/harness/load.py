@@ -14,6 +14,8 @@ from harness.paths import BENCH
 
 VALUE_BYTES = 256
 TIMEOUT = "10s"
+# Each request of these operations is unique, and their effects are counted afterwards.
+COUNTED = ("command", "workflow")
 
 
 class Load:
@@ -23,7 +25,8 @@ class Load:
     With `wire`, wire_load.c asks instead of wrk. With either, etcd is asked by gRPC, and a `paced-put` begins as many
     calls a second as there are `connections`.
     The operation `mixed` puts and gets in equal parts. A `command` goes to a counter, with a new idempotency key.
-    Only a `Checkout` and its peers know the operations `ask`, `command` and `persist`.
+    A `workflow` is a new run of ten steps. Only a `Checkout` and its peers know the operations `ask`, `command`,
+    `workflow` and `persist`.
     """
 
     def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None,
@@ -65,7 +68,7 @@ class Load:
         """(command, environment) of wrk."""
         method, path, body = getattr(cluster, "put_template" if self.operation == "mixed"
                                      else f"{self.operation}_template")
-        if self.keyspace and self.operation != "command":
+        if self.keyspace and self.operation not in COUNTED:
             path = f"/v1/keyspaces/{self.keyspace}/keys/{{key}}"
         token = {}
         if self.level:
@@ -77,7 +80,7 @@ class Load:
             os.environ, **token, BENCH_ADDRESSES=",".join(f"127.0.0.1:{cluster.ports[node]}" for node in asked),
             BENCH_METHOD=method, BENCH_PATH=path, BENCH_BODY=body, BENCH_KEYS=str(self.keys),
             BENCH_AUTHORIZATION=cluster.authorization, BENCH_MIXED="yes" if self.operation == "mixed" else "no",
-            BENCH_RUN=uuid.uuid4().hex if self.operation == "command" else "",
+            BENCH_RUN=uuid.uuid4().hex if self.operation in COUNTED else "",
             BENCH_VALUE_BYTES=str(self.value_bytes), BENCH_BASE64="yes" if cluster.base64 else "no")
         return ["wrk", "-t", str(threads), "-c", str(self.connections), "-d", f"{seconds}s", "--timeout", TIMEOUT,
                 "-s", os.path.join(BENCH, "harness", "load.lua"),

@@ -68,6 +68,8 @@ BUNDLES = {
     "client-get-many": Shared("batching", Load("get", connections=1024, java=True), 0.5),
     "journal": Shared("jdbc", Load("persist", "all")),
     "restate": Shared("restate", Load("command", "all", keyspace="objects")),
+    "workflow": Shared("restate", Load("workflow", "all", keyspace="runs")),
+    "workflow-one": Shared("restate", Load("workflow", "all", connections=1, keyspace="runs")),
 }
 
 # These have clusters of their own, which hold a million keys.
@@ -181,6 +183,8 @@ README = {
     "client-million-get": ("Java client: reads, a million keys", "SOFAJRaft"),
     "entity": ("Commands to one entity", "SOFAJRaft"),
     "restate": ("Commands to entities over HTTP", "Restate"),
+    "workflow": ("Workflows of ten steps, 64 open", "Restate"),
+    "workflow-one": ("Time of a lone workflow, ms", "Restate"),
     "journal": ("Events of a Pekko application", "PostgreSQL"),
 }
 
@@ -336,6 +340,10 @@ ROWS = [
         1.05, 2, more=True, over="jdbc"),
     Row("restate", "commands/s over HTTP to 10 000 entities, compared with Restate, whose handler runs in a process of "
         "its own", "restate", rps, None, None, more=True, over="restate"),
+    Row("workflow", "runs/s of a workflow of ten steps with 64 open, compared with Restate", "workflow", rps, 1, 3,
+        more=True, over="restate"),
+    Row("workflow-one", "median time of such a run with one open, ms", "workflow-one", field("p50_ms"), 1, 0.5,
+        over="restate"),
     Row("secure", "puts/s with TLS and tokens, compared with neither", "secure", rps, 0.8, None, more=True,
         side="secure", over="plain"),
     Row("million", "puts/s with 1 million keys, compared with 10 000 keys", "million", rps, 0.8, 0.95, more=True,

@@ -2536,6 +2536,318 @@ paths:
           description: "Where it is now."
           content: { application/json: { schema: { $ref: "#/components/schemas/MessagePlace" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the types of workflows at the nodes that answer.
+      operationId: listWorkflowTypes
+      tags: [workflows]
+      responses:
+        "200":
+          description: "The types."
+          content: { application/json: { schema: { $ref: "#/components/schemas/WorkflowTypes" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the runs of a type, in the order of their ids or of a sorted index of their status.
+      operationId: listRuns
+      tags: [workflows]
+      parameters:
+        - { name: phase, in: query, schema: { $ref: "#/components/schemas/RunPhase" }, description: "It does not go with an index." }
+        - { name: index, in: query, schema: { type: string }, description: "The name of an index of the status." }
+        - { name: value, in: query, schema: { type: string }, description: "Of that index." }
+        - { name: prefix, in: query, schema: { type: string }, description: "Of the ids, or of the values of a sorted index." }
+        - { name: from, in: query, schema: { type: string }, description: "The least id or value." }
+        - { name: to, in: query, schema: { type: string }, description: "The least id or value that is too high." }
+        - { name: reverse, in: query, schema: { type: boolean }, description: "Lists in descending order." }
+        - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
+        - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
+      responses:
+        "200":
+          description: "A page. It may be empty although it has a cursor."
+          content: { application/json: { schema: { $ref: "#/components/schemas/RunPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Show a run.
+      operationId: showRun
+      tags: [workflows]
+      parameters:
+        - { name: waitMs, in: query, schema: { type: integer, minimum: 0, maximum: 30000, default: 0 }, description: "Waits until the run has ended or is stuck." }
+        - { name: details, in: query, schema: { type: boolean }, description: "Adds the journal, and the attempts of open steps." }
+      responses:
+        "200":
+          description: "The run, also if the wait is over."
+          content: { application/json: { schema: { $ref: "#/components/schemas/WorkflowRun" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    put:
+      summary: Start a run. It does nothing if the run exists with an equal input.
+      operationId: startRun
+      tags: [workflows]
+      parameters:
+        - { name: waitMs, in: query, schema: { type: integer, minimum: 0, maximum: 30000, default: 0 }, description: "Waits until the run has ended or is stuck." }
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      requestBody: { description: "The input, at most 32 KiB.", content: { application/json: { schema: {} } } }
+      responses:
+        "200":
+          description: "The run."
+          content: { application/json: { schema: { $ref: "#/components/schemas/WorkflowRun" } } }
+        "409":
+          description: "run_exists"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/history:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Read what has happened to a run, the oldest first.
+      operationId: readRunHistory
+      tags: [workflows]
+      parameters:
+        - { name: after, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "The number of the last entry that is not wanted." }
+        - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
+      responses:
+        "200":
+          description: "A page. If more follow, it is not empty."
+          content: { application/json: { schema: { $ref: "#/components/schemas/RunHistory" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/signals/{name}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { name: name, in: path, required: true, schema: { type: string }, description: "The simple name of its record." }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Give a signal to a run.
+      operationId: signalRun
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      requestBody: { description: "The fields of the signal, at most 32 KiB.", content: { application/json: { schema: { type: object, additionalProperties: true } } } }
+      responses:
+        "200":
+          description: "It waits in the run until the code receives it."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "run_ended"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/cancel:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Ask a run to end.
+      operationId: cancelRun
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      responses:
+        "200":
+          description: "Its open steps finish, and then its undos run."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "run_ended"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/retry:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Replay a run, and begin the next attempts of its failing steps.
+      description: It needs the role admin.
+      operationId: retryRun
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      responses:
+        "200":
+          description: "It was replayed, and may be stuck again."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "run_ended"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/rewind:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Drop an entry of the journal, and those that follow from it.
+      description: It needs the role admin.
+      operationId: rewindRun
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/RunRewind" } } } }
+      responses:
+        "200":
+          description: "The entries that are dropped, or would be."
+          content: { application/json: { schema: { $ref: "#/components/schemas/RunRewound" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "no_such_step, step_open or run_ended"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/resolve:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: End a step with a result, or as rejected.
+      description: It needs the role admin.
+      operationId: resolveRunStep
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/StepResolution" } } } }
+      responses:
+        "200":
+          description: "The code goes on."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "no_such_step or run_ended"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/workflows/{type}/{id}/terminate:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/workflowType" }
+      - { $ref: "#/components/parameters/runId" }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: End a run at once, without its code and its undos.
+      description: It needs the role admin.
+      operationId: terminateRun
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      responses:
+        "200":
+          description: "It is cancelled."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "no_run"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "run_ended"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/schedules:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the schedules.
+      operationId: listSchedules
+      tags: [workflows]
+      parameters:
+        - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
+        - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
+      responses:
+        "200":
+          description: "A page. It may be empty although it has a cursor."
+          content: { application/json: { schema: { $ref: "#/components/schemas/SchedulePage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/schedules/{name}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: name, in: path, required: true, schema: { type: string, minLength: 1 } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Show a schedule.
+      operationId: showSchedule
+      tags: [workflows]
+      responses:
+        "200":
+          description: "The schedule."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Schedule" } } }
+        "404":
+          description: "no_schedule"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    put:
+      summary: Create or change a schedule.
+      operationId: setSchedule
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/ScheduleDefinition" } } } }
+      responses:
+        "200":
+          description: "It is set."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: End a schedule. A run that it has started goes on.
+      operationId: deleteSchedule
+      tags: [workflows]
+      parameters:
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+      responses:
+        "200":
+          description: "It does not exist now."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/consumers/{name}:
     parameters:
       - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
@@ -2699,6 +3011,8 @@ components:
     consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from. One that has followed another stream gets 409 other_stream." }
     eventTypes: { name: types, in: query, schema: { type: string }, description: "Only events of these types, with commas between." }
     lastEvent: { name: Last-Event-ID, in: header, schema: { type: integer, format: int64 }, description: "Begins after this number, in spite of from and consumer." }
+    workflowType: { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+    runId: { name: id, in: path, required: true, schema: { type: string, minLength: 1 }, description: "At most 128 bytes, without control characters." }
     keyspace:
       name: keyspace
       in: path
@@ -3545,7 +3859,9 @@ components:
         name: { type: string, description: "Under which its entity can cancel the activity." }
         since: { type: integer, format: int64, description: "Milliseconds since 1970." }
         deadline: { type: integer, format: int64, description: "Milliseconds since 1970." }
-        attempts: { type: integer, format: int32, description: "Those that the present host has begun." }
+        attempts: { type: integer, format: int32, description: "Those that the present host has begun, or that were stored with a pause of a minute or more." }
+        nextAttempt: { type: integer, format: int64, description: "Only after such a pause. Milliseconds since 1970." }
+        input: { description: "Of an activity, in a list for one entity." }
         lastError: { type: string }
         waitsFor: { type: string, description: "A phrase for people." }
     EntityCallPage:
@@ -3688,6 +4004,130 @@ components:
       properties:
         success: { const: true }
         dropped: { const: true, description: "It was a timer that its entity has cancelled or replaced, so it does not run." }
+    WorkflowTypes:
+      type: object
+      required: [types]
+      properties:
+        types: { type: array, items: { $ref: "#/components/schemas/DeployedWorkflow" } }
+    DeployedWorkflow:
+      type: object
+      required: [name, versions]
+      properties:
+        name: { type: string }
+        versions: { type: array, items: { type: integer, format: int32 } }
+    RunPhase: { enum: [running, stuck, completed, failed, cancelled] }
+    WorkflowRun:
+      type: object
+      required: [id, phase, startedAt, waits]
+      properties:
+        id: { type: string }
+        phase: { $ref: "#/components/schemas/RunPhase" }
+        startedAt: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        endedAt: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        cancelRequested: { type: boolean }
+        status: { description: "Any JSON value." }
+        problem: { $ref: "#/components/schemas/RunProblem" }
+        oldestVersion: { type: integer, format: int32, description: "Of the code that has written an entry of the journal." }
+        waits: { type: array, items: { $ref: "#/components/schemas/RunWait" } }
+        input: { description: "Any JSON value. A list lacks it, and the fields that follow." }
+        result: { description: "Any JSON value." }
+        signals: { type: array, items: { type: string }, description: "The names of those that the code has not received." }
+        journal: { type: array, items: { $ref: "#/components/schemas/JournalEntry" } }
+    RunProblem:
+      type: object
+      required: [reason, path, text]
+      properties:
+        reason: { type: string }
+        path: { type: string }
+        text: { type: string }
+    RunWait:
+      type: object
+      required: [path, call]
+      properties:
+        path: { type: string }
+        call: { type: string, description: "Its kind and its name, such as run charge." }
+        until: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        attempts: { type: integer, format: int32 }
+        lastError: { type: string }
+        nextAttempt: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        waitsFor: { type: string }
+        input: { description: "Any JSON value." }
+    JournalEntry:
+      type: object
+      required: [path, call, version, hasEffect]
+      properties:
+        path: { type: string }
+        call: { type: string }
+        until: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        version: { type: integer, format: int64, description: "Of the code that has written it." }
+        hasEffect: { type: boolean }
+        end: { enum: [succeeded, rejected, unknown, abandoned, timed_out, cancelled] }
+        round: { type: integer, format: int64 }
+        value: { description: "The result, the text of a failure, or the state of a loop." }
+    RunPage:
+      type: object
+      required: [runs, cursor]
+      properties:
+        runs: { type: array, items: { $ref: "#/components/schemas/WorkflowRun" } }
+        cursor: { type: [string, "null"] }
+    RunHistory:
+      type: object
+      required: [history, more]
+      properties:
+        history: { type: array, items: { $ref: "#/components/schemas/RunHistoryEntry" } }
+        more: { type: boolean }
+    RunHistoryEntry:
+      type: object
+      required: [number, at, kind, path, name, text]
+      properties:
+        number: { type: integer, format: int64 }
+        at: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        kind: { enum: [started, signalled, cancel_requested, call_began, call_succeeded, call_rejected, call_unknown, call_timed_out, call_cancelled, stuck, resumed, repaired, completed, failed, cancelled] }
+        path: { type: string }
+        name: { type: string }
+        value: { description: "The input, the signal or the result." }
+        text: { type: string }
+    RunRewind:
+      type: object
+      required: [to]
+      properties:
+        to: { type: string, description: "The path of the first entry to drop." }
+        dryRun: { type: boolean }
+    RunRewound:
+      type: object
+      required: [dropped]
+      properties:
+        dropped: { type: array, items: { $ref: "#/components/schemas/JournalEntry" } }
+    StepResolution:
+      type: object
+      required: [path]
+      properties:
+        path: { type: string }
+        result: { description: "Any JSON value. Either this or rejected is needed." }
+        rejected: { type: boolean }
+    ScheduleDefinition:
+      type: object
+      required: [cron, zone, type]
+      properties:
+        cron: { type: string, description: "Minute, hour, day, month and weekday." }
+        zone: { type: string, description: "Such as Europe/Oslo." }
+        type: { type: string, description: "Of workflows whose input is an instant." }
+    Schedule:
+      type: object
+      required: [name, cron, zone, type, next]
+      properties:
+        name: { type: string }
+        cron: { type: string }
+        zone: { type: string }
+        type: { type: string }
+        next: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        running: { type: string, description: "The id of the run for whose end it waits." }
+    SchedulePage:
+      type: object
+      required: [schedules, cursor]
+      properties:
+        schedules: { type: array, items: { $ref: "#/components/schemas/Schedule" } }
+        cursor: { type: [string, "null"] }
     ServiceError:
       type: object
       required: [error, code]

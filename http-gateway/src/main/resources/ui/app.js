@@ -18,6 +18,7 @@ import { connect, home } from './streams.js';
 import { shownFrames, timeline } from './timeline.js';
 import { tour, tourButton } from './tour.js';
 import { clock, problem, seconds, select, sentence, symbol, toneOf } from './widgets.js';
+import { workflowsPanel } from './workflows.js';
 
 /**
  * @typedef {object} Scene  Holds what a panel shows.
@@ -36,6 +37,7 @@ const PANELS = [
   ['#key', 'Key', keyPanel],
   ['#services', 'Services', servicesPanel],
   ['#entities', 'Entities', entitiesPanel],
+  ['#workflows', 'Workflows', workflowsPanel],
   ['#logs', 'Logs', logsPanel],
   ['#latency', 'Latency', latencyPanel],
   ['#conflicts', 'Conflicts', conflictsPanel],

@@ -66,7 +66,7 @@ export const shownPause = ({ keyspace, isPaused }) =>
     : nothing;
 
 /** Returns the names in the address, or null. A browser would resolve a name of dots to another route. */
-function namesIn(hash) {
+export function namesIn(hash) {
   try {
     const names = hash.split('/').slice(1).map(decodeURIComponent);
     return names.length === 3 && !names.some((name) => /^\.{0,2}$/.test(name)) ? names : null;

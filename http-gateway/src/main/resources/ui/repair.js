@@ -15,7 +15,7 @@ import { checkbox, commands, foldedCommands, into, problem, stored, submitting }
  * @property {string} effect  what will happen
  * @property {string} [body]  the JSON of what is deleted
  * @property {boolean} [takesKey]  true if its route takes an idempotency key
- * @property {'state'|'command'} [form]  what the operator must fill in
+ * @property {'state'|'command'|((page: any) => unknown)} [form]  what the operator must fill in
  * @property {(page: object) => Omit<import('./api.js').Call, 'node'>} request
  */
 
@@ -136,7 +136,7 @@ export function question(page) {
     <form @submit=${submitting(() => apply(page, call))}>
       ${body ? stored(body) : nothing}
       <p>${effect}</p>
-      ${form ? inputs(page) : nothing}
+      ${form instanceof Function ? form(page) : form ? inputs(page) : nothing}
       <div class="row">
         <button type="button" @click=${() => update(page, { repair: null })}>Cancel</button>
         <button class="danger" ?disabled=${page.isSending}>Send this request</button>

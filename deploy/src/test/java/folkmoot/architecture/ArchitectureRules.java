@@ -117,17 +117,17 @@ final class ArchitectureRules {
   private static ArchRule entitiesWithoutClients() {
     return noClasses()
         .that()
-        .resideInAPackage(all("entity"))
+        .resideInAnyPackage(all("entity"), all("workflow"))
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage(all("client"))
                 .and(DescribedPredicate.not(JavaClass.Predicates.simpleName("Consistency"))))
-        .as("entities know nothing of the client but its levels of consistency");
+        .as("entities and workflows know nothing of the client but its levels of consistency");
   }
 
   private static ArchRule everyClassHasAModule() {
     String[] modules =
-        Stream.concat(MODULES.stream(), Stream.of("entity"))
+        Stream.concat(MODULES.stream(), Stream.of("entity", "workflow"))
             .map(ArchitectureRules::all)
             .toArray(String[]::new);
     return classes()
@@ -190,11 +190,16 @@ final class ArchitectureRules {
   private static ArchRule onlyJacksonInClient() {
     return noClasses()
         .that()
-        .resideInAnyPackage(all("client"), all("entity"))
+        .resideInAnyPackage(all("client"), all("entity"), all("workflow"))
         .should()
         .dependOnClassesThat()
         .resideOutsideOfPackages(
-            "java..", "javax.net.ssl..", "com.fasterxml.jackson..", all("client"), all("entity"))
+            "java..",
+            "javax.net.ssl..",
+            "com.fasterxml.jackson..",
+            all("client"),
+            all("entity"),
+            all("workflow"))
         .as("the client stands on the JDK and Jackson");
   }
 
@@ -319,7 +324,12 @@ final class ArchitectureRules {
     return noClasses()
         .that()
         .resideInAnyPackage(
-            all("client"), all("entity"), all("pekko"), all("deploy.client"), all("deploy.command"))
+            all("client"),
+            all("entity"),
+            all("workflow"),
+            all("pekko"),
+            all("deploy.client"),
+            all("deploy.command"))
         .and()
         .haveNameNotMatching(
             ".*\\.(Fields|Values|AnswerCheck|EntityJson|Shape|WholeTextMapper"

@@ -81,7 +81,8 @@ class ArchitectureTest {
             "pekko",
             "pow",
             "protocol",
-            "testkit");
+            "testkit",
+            "workflow");
     assertThat(tests).isEmpty();
   }
 

@@ -64,11 +64,11 @@ final class Circles extends ArchCondition<JavaClass> {
   }
 
   /**
-   * The published API of the client is two packages that name each other, and its mapper belongs to
-   * them.
+   * The published API of the client is three packages that name each other. Its mapper and the
+   * replay of workflows belong to them.
    */
   private static String packageOf(JavaClass type) {
-    return type.getPackageName().startsWith("folkmoot.entity")
+    return type.getPackageName().matches("folkmoot\\.(entity|workflow)(\\..*)?")
         ? "folkmoot.client"
         : type.getPackageName();
   }

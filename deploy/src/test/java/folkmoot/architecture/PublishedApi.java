@@ -34,6 +34,7 @@ final class PublishedApi {
       pekko.FolkmootSetup pekko.FolkmootSources pekko.FolkmootReadJournal pekko.ScalaReadJournal
       pekko.FolkmootStateStore pekko.ScalaStateStore pekko.FolkmootProjection pekko.ScalaProjection pekko.JournalCopier
       client.tracing.Tracing entity.EntityProvider entity.ActivityRejected client.Publishers testkit.EntityCluster
+      workflow.StepRejected workflow.StepUnknown workflow.RunCancelled
       testkit.Moot testkit.PromiseBroken testkit.EngineContract testkit.PluginContract testkit.PluginCluster
       node.simulation.EngineSimulation node.plugin.EnginePlugin node.engine.GroupRedirector node.engine.UnavailableEngine
       node.statemachine.StateMachine node.transport.Transport$Send node.transport.Transport$Register
@@ -42,7 +43,7 @@ final class PublishedApi {
       """;
 
   private static final List<String> FOR_APPLICATIONS =
-      List.of("client", "embedded", "entity", "pekko", "testkit");
+      List.of("client", "embedded", "entity", "pekko", "testkit", "workflow");
 
   /** The API of applications comes before that of engines. */
   static final Comparator<String> ORDER =

@@ -14,6 +14,7 @@ import folkmoot.node.NodeSupervisor;
 import folkmoot.node.RunningNode;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.plugin.Plugins;
+import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,7 +109,17 @@ public final class EmbeddedNode implements AutoCloseable {
   public void offer(
       Collection<? extends EntityType<?, ?, ?>> types,
       Collection<? extends ActivityWorker<?, ?>> workers) {
-    offers.offer(types, workers);
+    offer(types, List.of(), workers);
+  }
+
+  /** Does the same, and also for types of workflows. */
+  public void offer(
+      Collection<? extends EntityType<?, ?, ?>> types,
+      Collection<? extends WorkflowType<?, ?>> workflows,
+      Collection<? extends ActivityWorker<?, ?>> workers) {
+    List<EntityType<?, ?, ?>> all = new ArrayList<>(types);
+    workflows.forEach(type -> all.add(type.runs()));
+    offers.offer(all, workers);
   }
 
   /**
@@ -293,6 +304,16 @@ public final class EmbeddedNode implements AutoCloseable {
       for (EntityType<?, ?, ?> type : types)
         if (entities.putIfAbsent(type.name(), EntityCode.checked(type)) != null)
           throw new IllegalArgumentException("two entity types have the name " + type.name());
+      return this;
+    }
+
+    /**
+     * Adds types of workflows that this node runs.
+     *
+     * @throws IllegalArgumentException if two types of workflows or entities have one name
+     */
+    public Builder workflows(WorkflowType<?, ?>... types) {
+      for (WorkflowType<?, ?> type : types) entities(type.runs());
       return this;
     }
 

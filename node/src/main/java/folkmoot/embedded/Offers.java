@@ -4,6 +4,7 @@ import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.workflow.run.Schedule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ final class Offers {
         throw new IllegalArgumentException("the " + worker.activity() + " has two workers");
     }
     code = allTypes.values().stream().<EntityCode<?, ?, ?>>map(EntityCode::checked).toList();
+    if (!entities.hasTypeFromStart(Schedule.TYPE_NAME)) code = EntityCode.withSchedules(code);
     if (!allTypes.equals(types)) logTypes(allTypes.keySet());
     types = allTypes;
     workers = allWorkers;

@@ -13,7 +13,10 @@ public enum Format {
   SAFE_DEFAULTS(21),
 
   /** A state or a snapshot may have only a lower bound of the number of its keys. */
-  LAGGING_COUNT(21);
+  LAGGING_COUNT(21),
+
+  /** A call of an entity may have the number of its failures, and the time of its next attempt. */
+  STORED_RETRIES(21);
 
   private final int level;
 

@@ -46,6 +46,7 @@ public final class Commands {
     commands.put("lock", LockCommand::new);
     commands.put("saga", SagaCommand::new);
     commands.put("entity", EntityCommand::new);
+    commands.put("workflow", WorkflowCommand::new);
     commands.put("check", CheckCommand::new);
     commands.put("demo", DemoCommand::new);
     commands.put("runbook", RunbookCommand::new);
@@ -115,6 +116,8 @@ public final class Commands {
     if (keyspaces != null) KsCommand.parts(dependencies).forEach(keyspaces::addSubcommand);
     CommandLine entities = line.getSubcommands().get("entity");
     if (entities != null) EntityCommand.parts(dependencies).forEach(entities::addSubcommand);
+    CommandLine workflows = line.getSubcommands().get("workflow");
+    if (workflows != null) WorkflowCommand.parts(dependencies).forEach(workflows::addSubcommand);
     CommandLine sagas = line.getSubcommands().get("saga");
     if (sagas != null) SagaCommand.parts(dependencies).forEach(sagas::addSubcommand);
     CommandLine nodes = line.getSubcommands().get("node");

@@ -13,8 +13,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "events", description = "Lists the events of an entity, oldest first.")
 final class EntityEventsCommand extends EntitySubcommand {
-  private static final int PAGE = 100;
-
   @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entity.")
   String type;
 

@@ -16,8 +16,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "list", description = "Lists the entities of a type with their states.")
 final class EntityListCommand extends EntitySubcommand {
-  private static final int PAGE = 1000;
-
   @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entities.")
   String type;
 

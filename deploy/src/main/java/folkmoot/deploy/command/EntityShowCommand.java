@@ -45,7 +45,7 @@ final class EntityShowCommand extends EntitySubcommand {
         terminal);
   }
 
-  private static void part(
+  static void part(
       String title, JsonNode items, Function<JsonNode, Table> layout, Terminal terminal) {
     terminal.say(title + (items.isEmpty() ? ": none" : ":"));
     if (!items.isEmpty()) layout.apply(items).lines().forEach(line -> terminal.say("  " + line));

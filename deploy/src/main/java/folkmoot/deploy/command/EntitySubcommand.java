@@ -12,10 +12,14 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import picocli.CommandLine.Parameters;
 
-/** Makes the paths for the parts of {@code moot entity}. */
+/** Makes the paths for the parts of {@code moot entity} and {@code moot workflow}. */
 abstract class EntitySubcommand extends AskingCommand {
+  static final int PAGE = 1000;
+
   @Parameters(index = "0", paramLabel = "KEYSPACE", description = "A keyspace of entities.")
   String keyspace;
 
@@ -51,6 +55,28 @@ abstract class EntitySubcommand extends AskingCommand {
     } catch (IOException silent) {
       terminal.complain("the node did not say whether the keyspace is paused");
     }
+  }
+
+  /**
+   * Reads the pages of a list until the visitor wants no more.
+   *
+   * @param target has a query
+   * @return the cursor of the next page, or null after the last
+   */
+  final String readPages(
+      String target, String cursor, IntSupplier wanted, Consumer<JsonNode> visitor) {
+    String after = cursor;
+    while (after != null && wanted.getAsInt() > 0) {
+      String page =
+          target
+              + "&limit="
+              + Math.min(PAGE, wanted.getAsInt())
+              + (after.isEmpty() ? "" : "&" + KeyPath.query("cursor", after));
+      JsonNode answer = requireOk(client().read(page).answer()).json();
+      visitor.accept(answer);
+      after = answer.path("cursor").textValue();
+    }
+    return after;
   }
 
   static HttpAnswer requireOk(HttpAnswer answer) {

@@ -91,11 +91,11 @@ final class EntityTables {
     return table;
   }
 
-  private static String text(JsonNode object, String field) {
+  static String text(JsonNode object, String field) {
     return Terminal.plain(object.path(field).asText());
   }
 
-  private static String time(JsonNode object, String field) {
+  static String time(JsonNode object, String field) {
     return object.has(field)
         ? Instant.ofEpochMilli(object.get(field).asLong())
             .truncatedTo(ChronoUnit.SECONDS)

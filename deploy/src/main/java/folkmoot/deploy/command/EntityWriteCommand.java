@@ -17,7 +17,7 @@ abstract class EntityWriteCommand extends EntitySubcommand {
   /** A command must not run after half of the ten minutes for which its receipt lives. */
   private static final int MOST_PATIENCE_SECONDS = 240;
 
-  @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entity.")
+  @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entity or the run.")
   String type;
 
   @Parameters(index = "2", paramLabel = "ID", description = "Its id.")

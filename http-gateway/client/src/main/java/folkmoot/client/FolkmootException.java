@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Response;
+import folkmoot.workflow.run.RunRefusal;
 
 /** Says why a call has failed, and whether a write may have been applied all the same. */
 public final class FolkmootException extends RuntimeException {
@@ -102,6 +103,20 @@ public final class FolkmootException extends RuntimeException {
         "",
         "",
         body.json("oldest").matches("[0-9]{1,18}") ? body.number("oldest") : 0);
+  }
+
+  /** Returns a rejection by a run as an error of its own, if it is one. */
+  FolkmootException ofRun() {
+    return RunRefusal.Reason.of(reason)
+        .filter(_ -> code.equals("command_rejected"))
+        .map(why ->
+            new FolkmootException(why.status(), reason, super.getMessage(), outcome, getCause()))
+        .orElse(this);
+  }
+
+  /** Says that a run has ended without a result. */
+  static FolkmootException ofEnd(String code, String message, String reason) {
+    return new FolkmootException(409, code, message, Outcome.NOT_APPLIED, null, reason, "", "", 0);
   }
 
   FolkmootException withUnknownOutcome() {

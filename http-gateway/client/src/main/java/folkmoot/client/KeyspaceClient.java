@@ -9,6 +9,15 @@ import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
+import folkmoot.workflow.RunInfo;
+import folkmoot.workflow.ScheduleInfo;
+import folkmoot.workflow.WorkflowRef;
+import folkmoot.workflow.WorkflowType;
+import folkmoot.workflow.run.Run;
+import folkmoot.workflow.run.Schedule;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -592,6 +601,67 @@ public final class KeyspaceClient {
       Consumer<List<EntityEvent>> handler,
       ConsumerOptions options) {
     return new FeedConsumer(calls, name, type, consumer, handler, options).start();
+  }
+
+  /** Names a run of a workflow. The keyspace must have the content {@code entities}. */
+  public <I, R> WorkflowRef<I, R> workflow(WorkflowType<I, R> type, String id) {
+    var run = new RemoteEntity<>(calls, name, type.runs(), Objects.requireNonNull(id, "id"));
+    return new RunRef<>(type, id, run, run::askAlone);
+  }
+
+  /** Lists the runs of a type that are in a phase, in the order of their ids. */
+  public Flow.Publisher<RunInfo> runs(WorkflowType<?, ?> type, RunInfo.Phase phase) {
+    return find(type, Run.PHASE_INDEX, Run.indexValue(phase));
+  }
+
+  /** Finds the runs whose status has this value in an index, as entities are found. */
+  public Flow.Publisher<RunInfo> find(WorkflowType<?, ?> type, String index, String value) {
+    return Runs.map(find(type.runs(), index, value), found -> Runs.info(type, found));
+  }
+
+  /** Reads one page of a sorted index of the status. The first has the cursor null. */
+  public CompletableFuture<VersionedPage<RunInfo>> findPage(
+      WorkflowType<?, ?> type, String index, Range range, int limit, String cursor) {
+    return findPage(type.runs(), index, range, limit, cursor)
+        .thenApply(page -> Runs.infos(type, page));
+  }
+
+  /**
+   * Replays all open runs of a type with the given code, in this JVM, and changes nothing. Call it
+   * before you deploy that code.
+   *
+   * @return the runs that would be stuck, with their problems
+   */
+  public CompletableFuture<List<RunInfo>> check(WorkflowType<?, ?> type) {
+    List<RunInfo> stuck = new ArrayList<>();
+    return Publishers.forEach(
+            entities(type.runs(), ""),
+            found -> Runs.ifStuck(type, found, Instant.now()).ifPresent(stuck::add))
+        .thenApply(_ -> List.copyOf(stuck));
+  }
+
+  /**
+   * Creates or changes a schedule, which starts a run with the id {@code name-instant} for each due
+   * instant. Its runs do not overlap, and missed ones follow in order. An equal second call does
+   * nothing. A wrong expression fails with {@code invalid_schedule}.
+   *
+   * @param cron has five fields: minute, hour, day, month and weekday
+   */
+  public CompletableFuture<Void> schedule(
+      String name, String cron, ZoneId zone, WorkflowType<Instant, ?> type) {
+    return Runs.schedule(entity(Schedule.TYPE, name), cron, zone, type);
+  }
+
+  /** Ends a schedule, if it exists. A run that it has started goes on. */
+  public CompletableFuture<Void> unschedule(String name) {
+    return entity(Schedule.TYPE, name).ask(new Schedule.RemoveSchedule());
+  }
+
+  /** Reads a schedule linearizably. */
+  public CompletableFuture<Optional<ScheduleInfo>> scheduleInfo(String name) {
+    return entity(Schedule.TYPE, name)
+        .state()
+        .thenApply(found -> found.flatMap(stored -> stored.info(name)));
   }
 
   private CrdtKey crdt(String key, String type) {

@@ -61,6 +61,11 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
                 .withParameter("remember", TimeUnit.MILLISECONDS.convert(remember)));
   }
 
+  /** Runs a command that must not be a part of a bundle. */
+  CompletableFuture<R> askAlone(C command) {
+    return ask(command, call -> call.withParameter("remember", REMEMBER_OWN_KEY_MILLIS));
+  }
+
   private CompletableFuture<R> ask(C command, UnaryOperator<Call> options) {
     String name = SealedTypes.nameOf(command);
     return calls.ask(

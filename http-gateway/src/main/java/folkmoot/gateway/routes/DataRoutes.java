@@ -92,7 +92,7 @@ final class DataRoutes {
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
-    this.entities = new EntityRoute(shared, watches);
+    this.entities = new EntityRoute(shared, watches, streams.poller());
     this.merging = new CrdtRoute(settings, gateway, responses, answers, replicas, watches);
     this.calls = new EngineCallRoute(settings, gateway, responses, answers);
   }

@@ -26,6 +26,7 @@ import folkmoot.gateway.routes.common.ServerSpans;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.gateway.routes.services.LockRoute;
 import folkmoot.protocol.Format;
+import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
 import java.util.Optional;
@@ -61,6 +62,8 @@ public final class RequestPipeline {
 
   /** For requests that may wait: a body of unknown size counts as the largest until its answer. */
   private final BodyReader smallBodies;
+
+  private final BodyReader inputsOfRuns;
 
   private final BodyReader importBodies;
   private final BodyReader systemBodies;
@@ -98,6 +101,7 @@ public final class RequestPipeline {
             settings,
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
+    this.inputsOfRuns = new BodyReader(system, settings, EntityLimits.MESSAGE_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
     this.systemBodies = new BodyReader(system, settings, KeyspaceRoute.MOST_BYTES);
     this.input = new HttpInput(backends.heap());
@@ -258,6 +262,7 @@ public final class RequestPipeline {
 
   private BodyReader bodiesOf(Route route) {
     if (route == Route.IMPORT || route == Route.STAGE) return importBodies;
+    if (route == Route.RUN) return inputsOfRuns;
     return route.has(Route.Trait.MAY_WAIT) ? smallBodies : bodies;
   }
 

@@ -4,6 +4,7 @@ import folkmoot.client.FolkmootClient;
 import folkmoot.embedded.EmbeddedNode;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
+import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
 import java.util.List;
@@ -132,10 +133,12 @@ public final class FolkmootAutoConfiguration {
   Hosting folkmootHosting(
       Connection connection,
       ObjectProvider<EntityType<?, ?, ?>> types,
+      ObjectProvider<WorkflowType<?, ?>> workflows,
       ObjectProvider<ActivityWorker<?, ?>> workers) {
     return new Hosting(
         connection.node(),
         types.stream().toList(),
+        workflows.stream().toList(),
         workers.stream().toList(),
         properties.duration("stop-wait"));
   }

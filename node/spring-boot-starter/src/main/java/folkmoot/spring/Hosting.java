@@ -3,6 +3,7 @@ package folkmoot.spring;
 import folkmoot.embedded.EmbeddedNode;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
+import folkmoot.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class Hosting {
 
   private final Optional<EmbeddedNode> node;
   private final List<EntityType<?, ?, ?>> types;
+  private final List<WorkflowType<?, ?>> workflows;
   private final List<ActivityWorker<?, ?>> workers;
   private final Duration stopWait;
   private volatile boolean hasWaitedInVain;
@@ -34,11 +36,13 @@ final class Hosting {
   Hosting(
       Optional<EmbeddedNode> node,
       List<EntityType<?, ?, ?>> types,
+      List<WorkflowType<?, ?>> workflows,
       List<ActivityWorker<?, ?>> workers,
       Duration stopWait) {
     types.forEach(EntityType::requireConsistent);
     this.node = node;
     this.types = types;
+    this.workflows = workflows;
     this.workers = workers;
     this.stopWait = stopWait;
     if (node.isEmpty() && !workers.isEmpty())
@@ -49,7 +53,7 @@ final class Hosting {
   SmartLifecycle offer() {
     return new Step(
         SmartLifecycle.DEFAULT_PHASE,
-        () -> node.ifPresent(it -> it.offer(types, workers)),
+        () -> node.ifPresent(it -> it.offer(types, workflows, workers)),
         () -> {});
   }
 

@@ -15,6 +15,7 @@ import folkmoot.entity.EntityType;
 import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
 import folkmoot.opentelemetry.OpenTelemetryTracing;
+import folkmoot.workflow.WorkflowType;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -138,6 +139,28 @@ class BeansTest {
       assertThat(node.ended()).as("the application closes its own node").isNotDone();
       node.close();
       client.close();
+    }
+  }
+
+  @Test
+  void aTypeOfWorkflowsIsABean(@TempDir Path folder) {
+    Activity<String, Integer> count = Activity.of("count", String.class, Integer.class);
+    var type =
+        WorkflowType.of(
+            "length", String.class, Integer.class, (flow, text) -> flow.run(count, text));
+    Duration patience = Duration.ofMinutes(3);
+    try (EmbeddedNode node = EmbeddedNode.builder(folder).timeout(patience).start();
+        var context =
+            start(beans -> {
+              add(beans, "myNode", EmbeddedNode.class, node);
+              add(beans, "length", WorkflowType.class, type);
+              add(beans, "count", ActivityWorker.class, count.with((_, text) -> text.length()));
+            })) {
+      node.ready().join();
+      node.client().ensureKeyspace("shop", Map.of("content", "entities")).join();
+      var run = context.getBean(FolkmootClient.class).keyspace("shop").workflow(type, "a");
+      run.start("four").join();
+      assertThat(run.result(patience).join()).isEqualTo(4);
     }
   }
 

@@ -264,7 +264,7 @@ final class ActiveEntity {
       TurnBuilder builder =
           new TurnBuilder(
               node.setup().rules(), basis, target -> EntityKeys.streamTo(target, keyspace, group));
-      idReads.requests().ifPresent(builder::countFrom);
+      idReads.requests().ifPresent(count -> builder.countFrom(count, host.code()::isCounted));
       host.jobStarts().put(address, node.clock().nanos());
       host.workers()
           .submit(

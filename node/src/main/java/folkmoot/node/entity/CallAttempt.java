@@ -54,7 +54,8 @@ final class CallAttempt {
     /** The call is over, and this is the command for its entity. */
     record Answered(Due answer, boolean isFromTarget) implements Result {}
 
-    record Failed(String error, Duration retryAfter, Optional<String> alert) implements Result {}
+    record Failed(Due stored, Call call, String error, Duration retryAfter, Optional<String> alert)
+        implements Result {}
 
     record NotSent(String waitsFor, Duration pause, Optional<String> alert) implements Result {}
 
@@ -293,6 +294,8 @@ final class CallAttempt {
     if (attempts.failures() == 1) log("has failed, and will be tried again", failed.detail());
     return end(
         new Result.Failed(
+            due,
+            call,
             failed.detail(),
             retryAfter,
             failed.cause() == CallResult.Cause.UNAVAILABLE

@@ -36,6 +36,14 @@ final class CallQueue {
   /** Calls that cannot be sent for so long raise an alert. */
   private static final long LONG_MILLIS = 15_000;
 
+  /** An activity that fails for so long raises an alert. */
+  private static final long FAILING_MILLIS = 300_000;
+
+  /** A pause of a minute is stored. A moment of it has passed when it is measured. */
+  private static final long STORED_PAUSE_MILLIS = 59_000;
+
+  private static final long JUMP_MILLIS = 1000;
+
   private static final String PLACE = "a free place";
 
   private final EntityNode node;
@@ -50,10 +58,14 @@ final class CallQueue {
 
   private final Map<OpenCall, Long> tags = new HashMap<>();
 
+  /** The wall clock is so far ahead of {@link #nowMillis}. */
+  private long wallOffsetMillis;
+
   CallQueue(EntityNode node, HeapAccount share) {
     this.node = node;
     this.share = share;
     this.startNanos = node.clock().nanos();
+    this.wallOffsetMillis = node.clock().wallMillis();
   }
 
   /** Returns a monotonic time that is never negative. */
@@ -117,13 +129,52 @@ final class CallQueue {
     calls.add(open);
     lane.size++;
     share.add(OpenCall.HEAP_BYTES);
-    lane.add(open, lane.first, 0);
+    call.retry()
+        .ifPresentOrElse(retry -> resume(open, lane, retry), () -> lane.add(open, lane.first, 0));
     if (call.name().isPresent()) {
       tags.put(open, tagOf(StoredEntity.Answers.of(call)));
       named.put(tags.get(open), open);
       share.add(OpenCall.HEAP_BYTES);
     }
     return true;
+  }
+
+  private void resume(OpenCall call, CallLane lane, Call.Retry retry) {
+    call.failures = retry.failures();
+    call.lastError = kept(retry.lastError(), lane);
+    call.failingSinceMillis = retry.sinceMillis();
+    call.storedNextMillis = retry.nextMillis();
+    awaitStoredTime(call, lane);
+  }
+
+  private void awaitStoredTime(OpenCall call, CallLane lane) {
+    lane.add(call, lane.retries, Math.max(0, call.storedNextMillis - wallOffsetMillis));
+  }
+
+  /** A stored time is one of the wall clock, which may jump. */
+  private void followWallClock(long offsetMillis) {
+    if (Math.abs(offsetMillis - wallOffsetMillis) < JUMP_MILLIS) return;
+    wallOffsetMillis = offsetMillis;
+    for (CallLane lane : lanes.values()) {
+      List<OpenCall> stored =
+          lane.retries.calls.stream().filter(call -> call.storedNextMillis != 0).toList();
+      lane.retries.calls.removeIf(call -> call.storedNextMillis != 0);
+      stored.forEach(call -> awaitStoredTime(call, lane));
+    }
+  }
+
+  /** Returns what must be stored of a call whose attempt has just failed, if its pause is long. */
+  Optional<Call.Retry> longPause(OpenCall call, long storedMillis) {
+    long pauseMillis = call.dueMillis - nowMillis();
+    return call.line != call.line.lane.retries || pauseMillis < STORED_PAUSE_MILLIS
+        ? Optional.empty()
+        : Optional.of(
+            new Call.Retry(
+                storedMillis,
+                call.failingSinceMillis,
+                call.failures,
+                call.lastError,
+                node.clock().wallMillis() + pauseMillis));
   }
 
   /** Returns the gaps of the lanes that have room again. Each must be followed by {@link #read}. */
@@ -150,6 +201,7 @@ final class CallQueue {
   long beginDue(Consumer<OpenCall> attempt) {
     long now = nowMillis();
     long wallMillis = node.clock().wallMillis();
+    followWallClock(wallMillis - now);
     long next = CallLine.NEVER;
     lanes.values().removeIf(lane -> lane.size == 0 && !lane.isBehind());
     for (CallLane lane : lanes.values()) {
@@ -182,6 +234,8 @@ final class CallQueue {
         line.resume();
         failed.alert().ifPresentOrElse(why -> noteUnsent(lane, why), () -> noteSent(lane));
         call.failures++;
+        call.failingSinceMillis = Math.min(call.failingSinceMillis, node.clock().wallMillis());
+        call.storedNextMillis = 0;
         call.lastError = kept(failed.error(), lane);
         Duration backOff =
             node.targets()
@@ -268,7 +322,7 @@ final class CallQueue {
     call.line.lane.size--;
     Long tag = tags.remove(call);
     if (tag != null) {
-      named.remove(tag);
+      named.remove(tag, call);
       share.add(-OpenCall.HEAP_BYTES);
     }
     share.add(-OpenCall.HEAP_BYTES);
@@ -305,6 +359,16 @@ final class CallQueue {
     if (call.stage == OpenCall.Stage.ANSWERED) return "the turn of its entity";
     if (call.dueMillis > nowMillis()) return "its next attempt";
     return call.line.obstacle().isEmpty() ? PLACE : call.line.obstacle();
+  }
+
+  /** Names an activity whose attempts have been failing for long, if there is one. */
+  Optional<String> failingActivity() {
+    long longAgo = node.clock().wallMillis() - FAILING_MILLIS;
+    return calls.stream()
+        .filter(call ->
+            call.failingSinceMillis <= longAgo && call.line.lane.target.startsWith(Call.ACTIVITY))
+        .map(call -> call.line.lane.target.substring(Call.ACTIVITY.length()))
+        .findFirst();
   }
 
   /** Says why calls have not been sent for long, if there are such. */

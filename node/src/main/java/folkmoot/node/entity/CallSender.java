@@ -1,8 +1,10 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Receipt;
@@ -25,6 +27,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  */
 final class CallSender {
   record Ended(OpenCall call, CallAttempt.Result result) implements EntityScheduler.Command {}
+
+  /** A call is stored again, under a new number. */
+  record Postponed(OpenCall replaced) implements EntityScheduler.Command {}
 
   private final ActorContext<EntityScheduler.Command> context;
   private final EntityNode node;
@@ -72,9 +77,30 @@ final class CallSender {
         ended.result() instanceof CallAttempt.Result.NotSent notSent
             && notSent.waitsFor().equals(CallAttempt.PARTITION);
     queue.onEnded(ended.call(), ended.result());
+    if (ended.result() instanceof CallAttempt.Result.Failed failed
+        && node.has(Format.STORED_RETRIES))
+      queue
+          .longPause(ended.call(), failed.call().firstStoredMillis(failed.stored().atMillis()))
+          .ifPresent(retry ->
+              postpone(
+                  ended.call(), CallRule.postpone(failed.stored(), failed.call().retried(retry))));
     if (ended.result() instanceof CallAttempt.Result.Answered answered
         && deliveries.begin(answered.answer(), answered.answer().message().encode().length))
       deliveries.add(answered.answer());
+  }
+
+  /** If the write fails, the call goes on from the memory of this host. */
+  private void postpone(OpenCall call, Transaction replacement) {
+    ActorRef<EntityScheduler.Command> scheduler = context.getSelf();
+    node.store()
+        .write(
+            subject.group(),
+            node.setup().observer().proposed(subject.group(), List.of(), replacement),
+            reply ->
+                reply
+                    .value()
+                    .filter(ClientReply.Ran::succeeded)
+                    .ifPresent(_ -> scheduler.tell(new Postponed(call))));
   }
 
   void onDone(EntityScheduler.Done done) {
@@ -98,6 +124,11 @@ final class CallSender {
   /** Tells the monitor and the log why calls cannot be sent. */
   void report() {
     EntityNode.TypeInGroup key = new EntityNode.TypeInGroup(subject.group(), subject.type());
+    node.failing()
+        .compute(
+            key,
+            (_, _) ->
+                queue.failingActivity().map(name -> name + " of " + subject.type()).orElse(null));
     Optional<String> why = queue.whyUnsent();
     if (why.isEmpty()) node.unsent().remove(key);
     else if (node.unsent().put(key, subject.type() + " (" + why.get() + ")") == null)
@@ -134,6 +165,8 @@ final class CallSender {
 
   void close() {
     queue.close();
-    node.unsent().remove(new EntityNode.TypeInGroup(subject.group(), subject.type()));
+    EntityNode.TypeInGroup key = new EntityNode.TypeInGroup(subject.group(), subject.type());
+    node.unsent().remove(key);
+    node.failing().remove(key);
   }
 }

@@ -18,8 +18,11 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.Life;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.StoredEvent;
+import folkmoot.workflow.run.Request;
+import folkmoot.workflow.run.RunHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +34,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /** Collects what a handler asks for during one command, and checks the limits. */
-final class CommandContext<C> implements EntityContext<C> {
+final class CommandContext<C> implements EntityContext<C>, RunHost, RunHost.Site {
   private static final Duration LONGEST_DELAY = Duration.ofDays(36_500);
 
   private final EntityType<C, ?, ?> type;
@@ -45,7 +48,9 @@ final class CommandContext<C> implements EntityContext<C> {
   private final SortedMap<String, Long> parkedTimers;
   private final SortedMap<String, StoredEntity.Answers> activities;
   private final List<StoredEvent> events = new ArrayList<>();
+  private final List<Remark> remarks = new ArrayList<>();
   private boolean erases;
+  private boolean keepsVersion;
 
   CommandContext(EntityType<C, ?, ?> type, EntityCode.Invocation invocation) {
     this.type = type;
@@ -286,6 +291,69 @@ final class CommandContext<C> implements EntityContext<C> {
     erases = true;
   }
 
+  @Override
+  public Site site() {
+    return this;
+  }
+
+  @Override
+  public long doubtMillis() {
+    return invocation.doubtMillis();
+  }
+
+  @Override
+  public boolean hasWorker(String activity) {
+    return invocation.participants().contains(Call.ACTIVITY + activity);
+  }
+
+  @Override
+  public Optional<String> faultOfId(String id) {
+    return faultOfName(id, "An id");
+  }
+
+  @Override
+  public String origin() {
+    return invocation
+        .options()
+        .keyspaceOfNonces()
+        .map(keyspace -> keyspace + "/" + invocation.message().nonce())
+        .orElseGet(() -> Long.toString(random.nextLong()));
+  }
+
+  @Override
+  public String classOfAnswer() {
+    return invocation.message().attached(Attachment.Outcome.class).orElseThrow().form();
+  }
+
+  @Override
+  public Optional<String> earlierFailure() {
+    return invocation.options().earlierFailure();
+  }
+
+  @Override
+  public void request(Request request) {
+    RunRequests ofRun = new RunRequests(type, invocation);
+    switch (request) {
+      case Request.Step step -> {
+        Call call = ofRun.call(step, limitMillis(step.deadline(), "an activity"));
+        calls.add(call);
+        activities.put(call.path(), StoredEntity.Answers.of(call));
+      }
+      case Request.EndStep end -> cancelActivity(end.key().shortName());
+      case Request.Message message -> sent.add(ofRun.message(message));
+    }
+  }
+
+  @Override
+  public void keepVersion() {
+    keepsVersion = true;
+  }
+
+  @Override
+  public void noteDropped(String reason) {
+    remarks.add(new Remark(reason));
+  }
+
   /** Drops the state and all timers, also those of this command. Open asks keep their deadlines. */
   Effects deleted(byte[] answer) {
     if (erases) return erased(answer);
@@ -311,7 +379,7 @@ final class CommandContext<C> implements EntityContext<C> {
     LimitExceeded.check(!erases, "A command that erases must return Effect.delete");
     return effects(
         new StoredEntity(
-            code,
+            keepsVersion && invocation.stored().hasState() ? invocation.stored().code() : code,
             state,
             timers,
             indexValues,
@@ -342,7 +410,7 @@ final class CommandContext<C> implements EntityContext<C> {
         Receipt.REPLIED,
         answer,
         "",
-        List.of());
+        List.copyOf(remarks));
   }
 
   private void requireRoom() {
@@ -352,15 +420,21 @@ final class CommandContext<C> implements EntityContext<C> {
   }
 
   private static void requireName(String name, String what) {
+    faultOfName(name, what)
+        .ifPresent(fault -> {
+          throw new LimitExceeded(fault);
+        });
+  }
+
+  private static Optional<String> faultOfName(String name, String what) {
     Optional<String> fault =
         name == null ? Optional.of("is null") : TextRule.faultOfLine(name, EntityLimits.ID_BYTES);
-    if (fault.isPresent())
-      throw new LimitExceeded(
-          what
-              + " "
-              + fault.get()
-              + ": allowed are 1 to "
-              + EntityLimits.ID_BYTES
-              + " bytes and no control characters");
+    return fault.map(text ->
+        what
+            + " "
+            + text
+            + ": allowed are 1 to "
+            + EntityLimits.ID_BYTES
+            + " bytes and no control characters");
   }
 }

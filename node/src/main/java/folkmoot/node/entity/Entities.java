@@ -69,7 +69,11 @@ public final class Entities implements Consumer<ClientRequest> {
       int maxBacklog,
       EntityRules rules,
       EntityObserver observer,
-      Tracing tracing) {}
+      Tracing tracing) {
+    public Setup {
+      types = EntityCode.withSchedules(types);
+    }
+  }
 
   /**
    * The parts of the node that entities use.
@@ -129,6 +133,8 @@ public final class Entities implements Consumer<ClientRequest> {
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
+            new ConcurrentHashMap<>(),
+            new ConcurrentHashMap<>(),
             ConcurrentHashMap.newKeySet(),
             new Semaphore(IndexBuilder.MAX_PAGES),
             parts.heap(),
@@ -157,6 +163,11 @@ public final class Entities implements Consumer<ClientRequest> {
 
   public HostTable table() {
     return node.hosts();
+  }
+
+  /** Looks for work now. A simulation calls it after it has moved the clocks on. */
+  public void poll() {
+    partitions.tell(new EntityPartitions.PollFrom(""));
   }
 
   public boolean hasTypeFromStart(String name) {
@@ -237,7 +248,25 @@ public final class Entities implements Consumer<ClientRequest> {
         some(node.targets().checkThreads().stream()),
         Optional.of(Stream.concat(first(waiting), first(unindexed)).toList()),
         Optional.of(first(paused).toList()),
-        Optional.of(first(laggingConsumers()).toList()));
+        Optional.of(first(laggingConsumers()).toList()),
+        Optional.of(first(stuckRuns()).toList()),
+        Optional.of(first(findings(node.failing())).toList()));
+  }
+
+  private List<NodeReport.Finding> stuckRuns() {
+    List<NodeReport.Finding> findings = new ArrayList<>();
+    node.stuckRuns()
+        .forEach((subject, stuck) ->
+            findings.add(
+                finding(
+                    subject.group(),
+                    Keyspace.nameOf(subject.group())
+                        + "/"
+                        + subject.type()
+                        + "/"
+                        + stuck.first()
+                        + (stuck.count() > 1 ? " and others" : ""))));
+    return findings;
   }
 
   /** Names the pins that keep all code at the nodes from running. */

@@ -31,6 +31,10 @@ import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.StoredEvent;
 import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.once.Digest;
+import folkmoot.workflow.run.Run;
+import folkmoot.workflow.run.RunCommand;
+import folkmoot.workflow.run.RunHandler;
+import folkmoot.workflow.run.Schedule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -42,6 +46,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,13 +106,24 @@ public final class EntityCode<C, S, R> {
    * @param client says how the command of a client is read
    * @param steps the migrations that the partition has recorded
    * @param namesEventClasses true if the format lets an event have the name of its class
+   * @param earlierFailure says why an attempt at this command of a run was given up
    */
   public record Options(
       EntityRules rules,
       Optional<String> keyspaceOfNonces,
       ClientCode client,
       StepList steps,
-      boolean namesEventClasses) {}
+      boolean namesEventClasses,
+      Optional<String> earlierFailure) {
+    public Options(
+        EntityRules rules,
+        Optional<String> keyspaceOfNonces,
+        ClientCode client,
+        StepList steps,
+        boolean namesEventClasses) {
+      this(rules, keyspaceOfNonces, client, steps, namesEventClasses, Optional.empty());
+    }
+  }
 
   /** Tells how the code of a client relates to that of the host. */
   public enum ClientCode {
@@ -153,6 +169,24 @@ public final class EntityCode<C, S, R> {
               + describe(unfit.getCause() instanceof UnfaithfulValue cause ? cause : unfit),
           unfit);
     }
+  }
+
+  /** Adds the type of schedules to types among which is that of a workflow. */
+  public static List<EntityCode<?, ?, ?>> withSchedules(List<EntityCode<?, ?, ?>> types) {
+    if (types.stream().noneMatch(EntityCode::isWorkflow)
+        || types.stream().anyMatch(code -> code.name().equals(Schedule.TYPE_NAME))) return types;
+    return Stream.concat(types.stream(), Stream.of(new EntityCode<>(Schedule.TYPE))).toList();
+  }
+
+  boolean isWorkflow() {
+    return Run.isStateOf(type);
+  }
+
+  /** Tells whether the nonces of a command follow from the number of earlier such commands. */
+  boolean isCounted(Asked asked) {
+    return isWorkflow()
+        ? asked.message().command().equals(RunCommand.StartRun.class.getSimpleName())
+        : asked.hasKeyOfCaller() && !type.hasKeysFromCommands();
   }
 
   public String name() {
@@ -228,7 +262,8 @@ public final class EntityCode<C, S, R> {
   }
 
   ClassLoader classes() {
-    return type.handler().getClass().getClassLoader();
+    Object code = type.handler() instanceof RunHandler runs ? runs.type().code() : type.handler();
+    return code.getClass().getClassLoader();
   }
 
   /** Runs a command. Whatever the user's code throws is a failure of that command. */

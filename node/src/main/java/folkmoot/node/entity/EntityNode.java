@@ -31,6 +31,8 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param steps the recorded migrations as they were last read; none until then
  * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
  * @param unsent why calls cannot be sent; {@link CallSender} writes it
+ * @param failing an activity that keeps failing; {@link CallSender} writes it
+ * @param stuckRuns {@link StuckRuns} writes it
  * @param lagging the consumer that keeps old events; {@link EventExpiry} writes it
  * @param consumers how far each is behind; {@link ConsumerLags} writes it
  * @param suspended the groups in which the last turn that looked has found a pause
@@ -53,6 +55,8 @@ record EntityNode(
     Map<TypeInGroup, StepList> steps,
     Map<TypeInGroup, String> unindexed,
     Map<TypeInGroup, String> unsent,
+    Map<TypeInGroup, String> failing,
+    Map<TypeInGroup, StuckRuns.Found> stuckRuns,
     Map<TypeInGroup, String> lagging,
     Map<TypeInGroup, List<ConsumerLags.Lag>> consumers,
     Set<String> suspended,

@@ -92,7 +92,7 @@ final class EntityPartitions {
   private record BeginPolls() implements Command {}
 
   /** Polls the next partitions, beginning with this one. */
-  private record PollFrom(String group) implements Command {}
+  record PollFrom(String group) implements Command {}
 
   private record Received(Transport.Received received) implements Command {}
 

@@ -39,7 +39,8 @@ final class EntityScheduler {
           GapScanned,
           GapFailed,
           Probed,
-          CallSender.Ended {}
+          CallSender.Ended,
+          CallSender.Postponed {}
 
   /** There is a new command, which is due at this time; 0 for at once. */
   record Wake(long dueMillis) implements Command {}
@@ -184,6 +185,10 @@ final class EntityScheduler {
       case Wake wake -> onWake(wake.dueMillis());
       case Done done -> onDone(done);
       case CallSender.Ended ended -> sender.onEnded(ended);
+      case CallSender.Postponed postponed -> {
+        calls.drop(postponed.replaced());
+        isWoken = true;
+      }
       case Operate operate -> sender.serve(operate.request());
       case NameFreed freed -> sender.onNameFreed(freed.tag());
       case Scanned scanned -> onScanned(scanned.page());

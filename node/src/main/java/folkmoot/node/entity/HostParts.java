@@ -72,7 +72,8 @@ record HostParts(
       Input input,
       long seed,
       Set<String> indexes,
-      Optional<String> keyspaceOfNonces) {
+      Optional<String> keyspaceOfNonces,
+      Optional<String> earlierFailure) {
     EntityCode.Options options =
         new EntityCode.Options(
             node.setup().rules(),
@@ -80,7 +81,8 @@ record HostParts(
             clientCode(input),
             node.steps()
                 .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE),
-            node.has(Format.SAFE_DEFAULTS));
+            node.has(Format.SAFE_DEFAULTS),
+            earlierFailure);
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored,

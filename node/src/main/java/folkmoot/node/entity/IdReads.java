@@ -37,9 +37,7 @@ final class IdReads {
 
   private Optional<String> keyFor(Input input, StoredEntity stored) {
     if (input instanceof Asked asked)
-      return asked.hasKeyOfCaller() && !host.code().type().hasKeysFromCommands()
-          ? Optional.of(IdKeys.requests(entity))
-          : Optional.empty();
+      return host.code().isCounted(asked) ? Optional.of(IdKeys.requests(entity)) : Optional.empty();
     return host.node().setup().rules().parking().mayFollowErasure(input.message(), stored)
         ? Optional.of(IdKeys.erased(entity))
         : Optional.empty();

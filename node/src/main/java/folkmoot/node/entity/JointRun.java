@@ -111,7 +111,13 @@ final class JointRun {
           () -> {
             latest =
                 host.run(
-                    group, stored, next.command().input(), next.seed(), indexes, Optional.empty());
+                    group,
+                    stored,
+                    next.command().input(),
+                    next.seed(),
+                    indexes,
+                    Optional.empty(),
+                    Optional.empty());
             return latest.effects();
           });
     }

@@ -10,7 +10,7 @@ final class OpenCall {
   }
 
   /** One instance takes so many bytes of the heap, including its entries in a queue and a tree. */
-  static final int HEAP_BYTES = 104;
+  static final int HEAP_BYTES = 120;
 
   /** Its number in the stream of the calls. */
   final long number;
@@ -31,6 +31,12 @@ final class OpenCall {
 
   int failures;
   String lastError = "";
+
+  /** When its first attempt has failed, by the wall clock. */
+  long failingSinceMillis = Long.MAX_VALUE;
+
+  /** When its next attempt may begin by the wall clock, if that is stored; otherwise 0. */
+  long storedNextMillis;
 
   OpenCall(long number, int storedBytes, long deadlineMillis) {
     this.number = number;

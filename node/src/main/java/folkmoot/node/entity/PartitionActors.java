@@ -30,6 +30,7 @@ final class PartitionActors {
   private final SortedMap<String, ActorRef<Cleanup.Command>> erasures = new TreeMap<>();
   private final SortedMap<String, ActorRef<Cleanup.Command>> expiries = new TreeMap<>();
   private final SortedMap<String, ActorRef<Cleanup.Command>> lags = new TreeMap<>();
+  private final SortedMap<String, ActorRef<Cleanup.Command>> stuckRuns = new TreeMap<>();
 
   private int pollsLeft = LAST_POLLS;
 
@@ -103,11 +104,13 @@ final class PartitionActors {
           .ifPresent(expiry -> expiries.put(code.name(), watched(expiry)));
       if (code.type().eventRetention().isPresent())
         lags.put(code.name(), watched(Cleanup.create(node, subject, parent, ConsumerLags::new)));
+      if (code.isWorkflow())
+        stuckRuns.put(code.name(), watched(Cleanup.create(node, subject, parent, StuckRuns::new)));
     }
   }
 
   private void stopWorkOnTypes() {
-    for (var actors : List.of(schedulers, builders, erasures, expiries, lags)) {
+    for (var actors : List.of(schedulers, builders, erasures, expiries, lags, stuckRuns)) {
       actors.values().forEach(context::stop);
       actors.clear();
     }
@@ -135,6 +138,7 @@ final class PartitionActors {
     erasures.values().forEach(erasure -> erasure.tell(Cleanup.Signal.POLL));
     expiries.values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
     lags.values().forEach(survey -> survey.tell(Cleanup.Signal.POLL));
+    stuckRuns.values().forEach(survey -> survey.tell(Cleanup.Signal.POLL));
     for (EntityCode<?, ?, ?> code : types)
       if (!code.indexes().isEmpty()) builders.get(code.name()).tell(IndexBuilder.Signal.POLL);
     recordSteps();

@@ -19,6 +19,7 @@ final class QueueMeters {
 
   private final EntityNode node;
   private final Gauge parked;
+  private final Gauge stuckRuns;
   private final SortedMap<String, Series> series = new TreeMap<>();
   private final Map<List<String>, Gauge> consumers = new HashMap<>();
   private int ownTypes;
@@ -30,6 +31,11 @@ final class QueueMeters {
             .gauge(
                 "parked_commands",
                 "Messages and timers that wait for an operator in the partitions that this node leads, up to 100 in each.");
+    this.stuckRuns =
+        MeterFamily.of(node.meters(), EntityMeters.PREFIX)
+            .gauge(
+                "stuck_runs",
+                "Runs of workflows that are stuck in the partitions that this node hosts, up to 100 of each type in each.");
     node.setup().types().forEach(this::add);
   }
 
@@ -83,6 +89,7 @@ final class QueueMeters {
   void update() {
     updateConsumers();
     parked.set(node.parked());
+    stuckRuns.set(node.stuckRuns().values().stream().mapToInt(StuckRuns.Found::count).sum());
     Map<String, List<QueueSurvey.Queue>> byName =
         node.allQueues().collect(Collectors.groupingBy(QueueSurvey.Queue::name));
     byName.values().forEach(queues -> add(queues.get(0)));

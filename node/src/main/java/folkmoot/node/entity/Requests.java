@@ -10,10 +10,14 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.StoredEvent;
 import folkmoot.protocol.once.Digest;
+import folkmoot.workflow.run.Run;
 import java.util.function.ToLongFunction;
 
 /** Turns what a handler asks for into the messages, calls and events that are stored. */
 record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
+  /** An event of a run has a path and a name beside a value of the size of a message. */
+  private static final int RUN_EVENT_BYTES = 4 << 10;
+
   private static final String MESSAGE = "message";
   private static final String SUCCESS = "onSuccess";
   private static final String FAILURE = "onFailure";
@@ -98,8 +102,8 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
 
   private static Nonces.Body body(EntityType<?, ?, ?> reader, Object value, String what) {
     Class<?> record = SealedTypes.classOf(value);
-    byte[] json =
-        BoundedJson.writeFaithfully(value, record, EntityLimits.MESSAGE_BYTES, what, reader);
+    int mostBytes = EntityLimits.MESSAGE_BYTES + (Run.isStateOf(reader) ? RUN_EVENT_BYTES : 0);
+    byte[] json = BoundedJson.writeFaithfully(value, record, mostBytes, what, reader);
     return Nonces.Body.of(SealedTypes.simpleName(record), record, value, json, reader);
   }
 

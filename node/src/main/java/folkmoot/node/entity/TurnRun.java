@@ -142,7 +142,12 @@ record TurnRun(
       return Optional.of(asked.withNonce(NonceRule.ofCommand(asked)));
     return builder
         .countBefore(asked)
-        .map(earlier -> asked.withNonce(rules().nonce().ofCommand(asked, earlier)));
+        // A start of a run that is sent again after a restore may have another key, or none.
+        .map(earlier ->
+            asked.withNonce(
+                host.code().isWorkflow()
+                    ? earlier.count()
+                    : rules().nonce().ofCommand(asked, earlier)));
   }
 
   private EntityRules rules() {
@@ -197,8 +202,10 @@ record TurnRun(
           .remarking(unlessExpected(Remark.ERASED));
     if (!stored.isErased() && isOutdated(input.message()))
       return EntityCode.outdated(stored, builder.basis().version());
-    if (!stored.isErased() && take.failures().containsKey(input.key()))
-      return EntityCode.failure(stored, take.failures().get(input.key()));
+    Optional<String> failure = Optional.ofNullable(take.failures().get(input.key()));
+    // A run stores what has arrived, and is stuck, without another try of its code.
+    if (!stored.isErased() && failure.isPresent() && !host.code().isWorkflow())
+      return EntityCode.failure(stored, failure.get());
     HandlerRun earlier = take.earlierRuns().get(input.key());
     Optional<Input> cause = asCause(input);
     return spans.run(
@@ -212,7 +219,8 @@ record TurnRun(
                         withPlainAnswer(cause.orElse(input)),
                         ownSeed,
                         indexes,
-                        cause.map(_ -> Keyspace.nameOf(group)))
+                        cause.map(_ -> Keyspace.nameOf(group)),
+                        failure)
                     .effects());
   }
 

@@ -214,6 +214,7 @@ public final class Plugins {
                     .types()
                     .forEach(type ->
                         types.add(isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
+                provider.workflows().forEach(type -> types.add(EntityCode.checked(type.runs())));
               }
               activities.addAll(workers);
               found.addAll(engines);

@@ -618,7 +618,9 @@ final class WireSamples {
                     Optional.empty(),
                     Optional.of(List.of(new NodeReport.Finding("shop", "order"))),
                     Optional.of(List.of(new NodeReport.Finding("shop", "shop"))),
-                    Optional.of(List.of(new NodeReport.Finding("shop", "report"))))),
+                    Optional.of(List.of(new NodeReport.Finding("shop", "report"))),
+                    Optional.empty(),
+                    Optional.empty())),
             Optional.of(
                 List.of(
                     new RepairReport(

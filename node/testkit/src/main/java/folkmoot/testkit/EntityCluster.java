@@ -3,6 +3,7 @@ package folkmoot.testkit;
 import folkmoot.client.Change;
 import folkmoot.client.Clients;
 import folkmoot.client.Range;
+import folkmoot.client.Runs;
 import folkmoot.client.Versioned;
 import folkmoot.client.VersionedPage;
 import folkmoot.entity.ActivityWorker;
@@ -14,23 +15,36 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.ScriptedEntities;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.workflow.RunInfo;
+import folkmoot.workflow.WorkflowRef;
+import folkmoot.workflow.WorkflowType;
+import folkmoot.workflow.run.Run;
+import folkmoot.workflow.run.RunHandler;
+import folkmoot.workflow.run.Schedule;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs the user's entities on simulated nodes, with the code of real ones. It has no threads,
@@ -44,12 +58,19 @@ import java.util.stream.IntStream;
 public final class EntityCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  /** A node that has started hosts its types after this time, and has looked at all their work. */
+  private static final Duration RESTART = Duration.ofSeconds(12);
+
   private final long seed;
   final ScriptedEntities cluster;
 
-  private EntityCluster(ScriptedEntities.Settings settings) {
+  /** Has what is wrong with the code of workflows that a real node would still run. */
+  private final NavigableSet<String> faults;
+
+  private EntityCluster(ScriptedEntities.Settings settings, EntityRules rules, NavigableSet<String> faults) {
+    this.faults = faults;
     this.seed = settings.seed();
-    this.cluster = new ScriptedEntities(settings);
+    this.cluster = new ScriptedEntities(settings, rules);
   }
 
   /** Begins to describe a cluster of 1 to 9 nodes, named {@code node-1} and so on. */
@@ -70,6 +91,9 @@ public final class EntityCluster implements AutoCloseable {
     private final SortedMap<String, BiFunction<String, String, CallResult>> participants =
         new TreeMap<>();
     private final SortedMap<String, ActivityWorker<?, ?>> activities = new TreeMap<>();
+    private final NavigableSet<String> faults = new TreeSet<>();
+    EntityRules rules = EntityRules.STANDARD;
+    private Instant start = Instant.EPOCH;
     private long seed = 1;
     private String strategy = "raft";
     private int partitions = 1;
@@ -104,6 +128,21 @@ public final class EntityCluster implements AutoCloseable {
     /** Adds types that all nodes have. */
     public Builder types(EntityType<?, ?, ?>... more) {
       types.addAll(List.of(more));
+      return this;
+    }
+
+    /**
+     * Adds types of workflows that all nodes have. The cluster fails if their code catches the
+     * error by which a call waits, or if a run reaches half of its greatest size.
+     */
+    public Builder workflows(WorkflowType<?, ?>... more) {
+      for (WorkflowType<?, ?> type : more) types.add(RunHandler.entityType(type, faults::add));
+      return this;
+    }
+
+    /** Sets the time at which the cluster is ready. By default that is early on 1 January 1970. */
+    public Builder startAt(Instant time) {
+      this.start = time;
       return this;
     }
 
@@ -157,7 +196,10 @@ public final class EntityCluster implements AutoCloseable {
                   code(types),
                   List.copyOf(activities.values()),
                   new TreeMap<>(participants),
-                  maxBacklog));
+                  maxBacklog),
+              rules,
+              faults);
+      started.cluster.passTo(start.toEpochMilli());
       if (started.cluster.violations().isEmpty()) return started;
       started.close();
       throw new IllegalArgumentException(
@@ -168,7 +210,8 @@ public final class EntityCluster implements AutoCloseable {
   private static List<EntityCode<?, ?, ?>> code(List<EntityType<?, ?, ?>> types) {
     if (types.stream().map(EntityType::name).distinct().count() < types.size())
       throw new IllegalArgumentException("two entity types have one name: " + types);
-    return types.stream().<EntityCode<?, ?, ?>>map(EntityCode::checked).toList();
+    return EntityCode.withSchedules(
+        types.stream().<EntityCode<?, ?, ?>>map(EntityCode::checked).toList());
   }
 
   public List<String> nodes() {
@@ -178,6 +221,50 @@ public final class EntityCluster implements AutoCloseable {
   /** Names an entity. Its calls go to any node, and are repeated for 20 s of simulated time. */
   public <C, S, R> EntityRef<C, S, R> entity(EntityType<C, S, R> type, String id) {
     return new SimulatedEntity<>(cluster, type, new EntityId(type.name(), id));
+  }
+
+  /** Names a run of a workflow. */
+  public <I, R> WorkflowRef<I, R> workflow(WorkflowType<I, R> type, String id) {
+    return Runs.of(type, id, entity(type.runs(), id));
+  }
+
+  /** Creates or changes a schedule, as {@link folkmoot.client.KeyspaceClient#schedule} does. */
+  public CompletableFuture<Void> schedule(
+      String name, String cron, ZoneId zone, WorkflowType<Instant, ?> type) {
+    return Runs.schedule(entity(Schedule.TYPE, name), cron, zone, type);
+  }
+
+  public CompletableFuture<Void> unschedule(String name) {
+    return entity(Schedule.TYPE, name).ask(new Schedule.RemoveSchedule());
+  }
+
+  /** Lists the runs of a type that are in a phase, in the order of their ids. */
+  public CompletableFuture<List<RunInfo>> runs(WorkflowType<?, ?> type, RunInfo.Phase phase) {
+    return find(type, Run.PHASE_INDEX, Run.indexValue(phase));
+  }
+
+  /** Finds the runs whose status has this value in an index. */
+  public CompletableFuture<List<RunInfo>> find(
+      WorkflowType<?, ?> type, String index, String value) {
+    return find(type.runs(), index, value)
+        .thenApply(found -> found.stream().map(run -> Runs.info(type, run)).toList());
+  }
+
+  /** Lists the open runs that would be stuck under this code. It changes nothing. */
+  public CompletableFuture<List<RunInfo>> check(WorkflowType<?, ?> type) {
+    return entities(type.runs(), "")
+        .thenApply(
+            all -> all.stream().flatMap(run -> Runs.ifStuck(type, run, now()).stream()).toList());
+  }
+
+  /** Acts on a run as an operator does. */
+  public RunOperator operate(WorkflowRef<?, ?> run) {
+    return new RunOperator(this, (SimulatedEntity<?, ?, ?>) Runs.entityOf(run));
+  }
+
+  /** Returns the time of the nodes. */
+  public Instant now() {
+    return Instant.ofEpochMilli(cluster.wallMillis());
   }
 
   /** Lists the entities of a type whose ids have a prefix. The key of each is its id. */
@@ -304,6 +391,11 @@ public final class EntityCluster implements AutoCloseable {
     return cluster.hostOf(id).orElseThrow();
   }
 
+  /** Does the same for a run. */
+  public String hostOf(WorkflowRef<?, ?> run) {
+    return hostOf(Runs.entityOf(run));
+  }
+
   private void runUntil(BooleanSupplier condition, String otherwise) {
     cluster.runUntil(condition, PATIENCE);
     requireSound();
@@ -326,6 +418,28 @@ public final class EntityCluster implements AutoCloseable {
     cluster.install(node, code(List.of(types)));
     cluster.crash(node);
     cluster.start(node);
+  }
+
+  /** Restarts one node after the other with these types, in place of those with their names. */
+  public void deploy(EntityType<?, ?, ?>... types) {
+    List<EntityCode<?, ?, ?>> deployed = code(List.of(types));
+    Set<String> names = deployed.stream().map(EntityCode::name).collect(Collectors.toSet());
+    for (String node : nodes()) {
+      Stream<EntityCode<?, ?, ?>> kept =
+          cluster.typesOf(node).stream().filter(code -> !names.contains(code.name()));
+      cluster.install(node, Stream.concat(kept, deployed.stream()).toList());
+      cluster.crash(node);
+      cluster.start(node);
+      run(RESTART);
+    }
+  }
+
+  /** Does the same for types of workflows. */
+  public void deploy(WorkflowType<?, ?>... types) {
+    deploy(
+        Stream.of(types)
+            .map(type -> RunHandler.entityType(type, faults::add))
+            .toArray(EntityType<?, ?, ?>[]::new));
   }
 
   /** The process does not run for a time, and then gets all that has come meanwhile. */
@@ -382,6 +496,17 @@ public final class EntityCluster implements AutoCloseable {
     AutoCloseable reading = cluster.controls.consume(type, consumer, handler);
     requireSound();
     return reading;
+  }
+
+  /**
+   * Begins to split the keyspace, which goes on while time passes. A backup, a restore and {@link
+   * #verify} wait for its end.
+   *
+   * @throws IllegalArgumentException if real nodes would refuse it
+   */
+  public void split(int partitions) {
+    cluster.controls.split(partitions);
+    requireSound();
   }
 
   /** Waits for the open commands, and takes a backup of one instant. It replaces the last one. */
@@ -463,6 +588,7 @@ public final class EntityCluster implements AutoCloseable {
   }
 
   private void requireSound() {
+    if (!faults.isEmpty()) throw new PromiseBroken(seed, List.copyOf(faults), cluster.trace());
     if (!cluster.violations().isEmpty())
       throw new PromiseBroken(seed, cluster.violations(), cluster.trace());
   }

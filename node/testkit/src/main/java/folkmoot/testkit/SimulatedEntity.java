@@ -116,15 +116,26 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
     };
   }
 
+  /** Sends a command as an operator does, who may also send internal ones. */
+  CompletableFuture<Void> sendAsOperator(Object command) {
+    return operate(
+        Repairs.send(SealedTypes.nameOf(command)),
+        Clients.command(type, command).getBytes(StandardCharsets.UTF_8));
+  }
+
   /** Changes the entity as an operator does, whatever its version is. */
   CompletableFuture<Void> repair(String command, String state) {
+    return operate(
+        command,
+        new Repairs.Change(List.of(0L), true, state.getBytes(StandardCharsets.UTF_8)).encode());
+  }
+
+  private CompletableFuture<Void> operate(String command, byte[] body) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    byte[] change =
-        new Repairs.Change(List.of(0L), true, state.getBytes(StandardCharsets.UTF_8)).encode();
     cluster.ask(
         id,
         command,
-        change,
+        body,
         Optional.empty(),
         EntityLimits.LEAST_REMEMBER_MILLIS,
         Optional.empty(),

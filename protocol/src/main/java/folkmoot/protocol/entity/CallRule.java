@@ -84,6 +84,13 @@ public interface CallRule {
     return toInbox(stored.with(failure), List.of(stored.isThere()));
   }
 
+  /** Stores a call again, behind the others, with the time of its next attempt. */
+  static Transaction postpone(Due stored, Call retried) {
+    List<Step> steps = new ArrayList<>(stored.deletion());
+    steps.add(TurnBuilder.append(EntityKeys.calls(stored.message().to().type()), retried.encode()));
+    return new Transaction(List.of(stored.isThere(), EntityKeys.notPaused()), steps, List.of(), 0);
+  }
+
   /** Stores an answer that its entity cannot take now, so that the work is not done again. */
   static Transaction keep(Due answer) {
     return toInbox(answer, List.of(answer.isThere(), EntityKeys.notPaused()));

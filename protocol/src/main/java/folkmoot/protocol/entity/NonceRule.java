@@ -39,6 +39,16 @@ public interface NonceRule {
     return new Step.Extend(IdKeys.requests(entity), IdKeys.KEPT.toMillis());
   }
 
+  /**
+   * Returns one nonce of a step of a workflow. Its cause does not count, since after a restore
+   * another branch may end last.
+   *
+   * @param key follows from the run, and from the name and the input of the step
+   */
+  default long ofStep(String key, String role, Message cause) {
+    return Digest.of(new ByteWriter().text(key).text(role).toBytes()).high();
+  }
+
   /** Returns what makes two requests equal. */
   default Request identity(Request request) {
     return request;

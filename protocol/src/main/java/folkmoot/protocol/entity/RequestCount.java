@@ -7,7 +7,7 @@ import folkmoot.protocol.data.Transaction.Step;
 /**
  * Counts the commands of one entity that had a key of their caller, and have made a request. A
  * restore sets it back, so a lost command gets its first nonces again. A later use of the same key
- * meets a higher count, and gets new ones.
+ * meets a higher count, and gets new ones. Of a workflow it counts the starts.
  *
  * @param version of its key; 0 if there is none
  */

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Joins the effects of commands of one entity in one transaction, as long as they fit. */
 public final class TurnBuilder {
@@ -49,6 +50,7 @@ public final class TurnBuilder {
   private int events;
   private boolean hasStoredCommand;
   private Optional<RequestCount> requests = Optional.empty();
+  private Predicate<Asked> isCounted = _ -> false;
   private boolean hasCounted;
 
   /**
@@ -69,15 +71,16 @@ public final class TurnBuilder {
     bytes = before.indexValues().size() * INDEX_BYTES;
   }
 
-  /** Makes it count the commands that have a key of their caller, and make a request. */
-  public void countFrom(RequestCount stored) {
+  /** Makes it count the chosen commands of clients that make a request. */
+  public void countFrom(RequestCount stored, Predicate<Asked> chosen) {
+    isCounted = chosen;
     requests = Optional.of(stored);
     bytes += 2 * COUNT_BYTES;
   }
 
   /** Returns the count before a command, if that is one of those which are counted. */
   public Optional<RequestCount> countBefore(Input input) {
-    return requests.filter(_ -> input instanceof Asked asked && asked.hasKeyOfCaller());
+    return requests.filter(_ -> input instanceof Asked asked && isCounted.test(asked));
   }
 
   /** Returns the record after the commands so far. */

@@ -30,6 +30,8 @@ public enum AlertType {
   ENTITY_PAUSED(0, "", Runbook.ENTITIES),
   ENTITY_FEED_LAG(0, "", Runbook.ENTITIES),
   ACTIVITY_STUCK(0, "", Runbook.ENTITIES),
+  ACTIVITY_FAILING(0, "", Runbook.ENTITIES),
+  WORKFLOW_STUCK(0, "", Runbook.ENTITIES),
   REPLICATION_LAG(10, "ms", Runbook.REPLICATION_LAG),
   CONFLICTS(60, "%", Runbook.CONTENTION),
   STALE_READS(60, "%", Runbook.REPLICATION_LAG),

@@ -428,6 +428,20 @@ final class Diagnosis {
         "See the lags with moot entity consumers. Start or repair the consumer, or delete it if nobody needs it. Its log names an event that keeps failing, which --skip with --event passes over.");
   }
 
+  RunbookStep failingActivities() {
+    return ofAlert(
+        "failing activities",
+        AlertType.ACTIVITY_FAILING,
+        "See the errors with moot entity calls. Mend what the worker calls, or end the attempts with moot workflow resolve or moot entity calls --delete.");
+  }
+
+  RunbookStep stuckRuns() {
+    return ofAlert(
+        "stuck runs",
+        AlertType.WORKFLOW_STUCK,
+        "Find them with moot workflow list --phase stuck, and the cause with moot workflow show. Deploy mended code, or the earlier code.");
+  }
+
   RunbookStep stuckActivities() {
     return ofAlert(
         "stuck activities",

@@ -122,6 +122,16 @@ final class Measurements {
               NodeReport.Entities::stuckActivities,
               "No thread of an activity is stuck.",
               "Threads of these activities were interrupted, and do not end: ");
+      case ACTIVITY_FAILING ->
+          ofEntities(
+              entities -> entities.failingActivities().map(Measurements::texts),
+              "No activity has been failing for five minutes.",
+              "These activities have been failing for five minutes: ");
+      case WORKFLOW_STUCK ->
+          ofEntities(
+              entities -> entities.stuckRuns().map(Measurements::texts),
+              "No run of a workflow is stuck.",
+              "These runs of workflows are stuck: ");
       case HOT_KEY -> hotKey();
       case SLOW_LINK -> slowLinks();
     };

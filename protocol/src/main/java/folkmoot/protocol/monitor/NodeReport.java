@@ -138,6 +138,8 @@ public record NodeReport(
    *     19
    * @param paused the keyspaces whose timers, messages and calls an operator has stopped
    * @param laggingConsumers those that do not advance, or keep old events from being deleted
+   * @param stuckRuns some stuck runs of workflows
+   * @param failingActivities those of which one call has been failing for five minutes
    */
   public record Entities(
       int parked,
@@ -147,7 +149,9 @@ public record NodeReport(
       Optional<List<String>> stuckActivities,
       Optional<List<Finding>> findings,
       Optional<List<Finding>> paused,
-      Optional<List<Finding>> laggingConsumers) {
+      Optional<List<Finding>> laggingConsumers,
+      Optional<List<Finding>> stuckRuns,
+      Optional<List<Finding>> failingActivities) {
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
     }

@@ -96,6 +96,8 @@ public enum Runbook {
               check.pausedEntities(),
               check.laggingConsumers(),
               check.stuckActivities(),
+              check.failingActivities(),
+              check.stuckRuns(),
               check.droppedCommands());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
       case ACCESS -> List.of(check.protection());

@@ -29,6 +29,8 @@ public record Thresholds(
           ENTITY_PAUSED,
           ENTITY_FEED_LAG,
           ACTIVITY_STUCK,
+          ACTIVITY_FAILING,
+          WORKFLOW_STUCK,
           LESS_GUARDED,
           ARCHIVE_LAG,
           CRDT_MEMORY,

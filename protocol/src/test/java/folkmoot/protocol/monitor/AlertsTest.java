@@ -77,6 +77,8 @@ class AlertsTest {
               troubled(Optional.empty(), Optional.of(List.of("order|7")), Optional.empty());
       case ENTITY_PAUSED -> cluster.node(3).entities = findings(List.of(SHOP), List.of());
       case ENTITY_FEED_LAG -> cluster.node(3).entities = findings(List.of(), List.of(SHOP));
+      case WORKFLOW_STUCK -> cluster.node(3).entities = ofWorkflows(List.of(SHOP), List.of());
+      case ACTIVITY_FAILING -> cluster.node(3).entities = ofWorkflows(List.of(), List.of(SHOP));
       case ACTIVITY_STUCK ->
           cluster.node(3).entities =
               troubled(Optional.empty(), Optional.empty(), Optional.of(List.of("pay")));
@@ -333,7 +335,9 @@ class AlertsTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(paused),
-            Optional.of(lagging)));
+            Optional.of(lagging),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   @Test
@@ -348,11 +352,29 @@ class AlertsTest {
         .isEqualTo("node-2 reports of the archive: /mnt/a is full.");
   }
 
+  private static Optional<NodeReport.Entities> ofWorkflows(
+      List<NodeReport.Finding> stuckRuns, List<NodeReport.Finding> failing) {
+    return Optional.of(
+        new NodeReport.Entities(
+            0,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(stuckRuns),
+            Optional.of(failing)));
+  }
+
   private static Optional<NodeReport.Entities> stuck(int parked, List<String> stuckTypes) {
     return Optional.of(
         new NodeReport.Entities(
             parked,
             stuckTypes,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -372,6 +394,8 @@ class AlertsTest {
             waitingTypes,
             unindexed,
             stuckActivities,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty()));

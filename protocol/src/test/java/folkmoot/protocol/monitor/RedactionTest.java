@@ -159,6 +159,8 @@ class RedactionTest {
                 Optional.empty(),
                 Optional.of(List.of(found)).filter(any -> namesKeyspaces),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
   }
 

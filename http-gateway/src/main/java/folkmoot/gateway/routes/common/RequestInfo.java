@@ -202,6 +202,31 @@ public record RequestInfo(
         traceContext);
   }
 
+  /** Returns a request to another route, as a step of this one. It has no idempotency key. */
+  public RequestInfo step(String otherMethod, Route other, String query) {
+    return new RequestInfo(
+        otherMethod,
+        new Target(target.path(), query),
+        other,
+        requestId,
+        notOffered,
+        forward,
+        Optional.empty(),
+        sessionToken,
+        conditions,
+        lastEventId,
+        form,
+        page,
+        address,
+        clearance,
+        headers,
+        isClosed,
+        deadline,
+        keyspace,
+        traceContext,
+        hasLastingKeys);
+  }
+
   private RequestInfo with(
       Optional<String> refusedHeader, Optional<Keyspace> about, Optional<String> span) {
     return new RequestInfo(

@@ -137,7 +137,7 @@ record CallsRoute(RouteDependencies shared) {
     return request
         .search(search, from.orElse(new QueueRequest.Place(only.orElse(0), "")))
         .thenCompose(page ->
-            described(page.events(), request)
+            described(page.events(), id.isPresent(), request)
                 .thenApply(calls ->
                     new Listed(
                         calls,
@@ -147,7 +147,7 @@ record CallsRoute(RouteDependencies shared) {
   }
 
   private CompletionStage<List<JsonWriter>> described(
-      List<QueueRequest.Event> events, QueueRequest request) {
+      List<QueueRequest.Event> events, boolean showsInputs, QueueRequest request) {
     Map<String, List<StoredCall>> byQueue = new LinkedHashMap<>();
     for (QueueRequest.Event event : events) {
       StoredCall call = StoredCall.of(event.partition(), event.item());
@@ -160,7 +160,7 @@ record CallsRoute(RouteDependencies shared) {
     for (List<StoredCall> calls : byQueue.values())
       parts.add(
           askHost(Repairs.SHOW_CALLS, calls, request, briefly(request))
-              .thenApply(answer -> written(calls, answer)));
+              .thenApply(answer -> written(calls, answer, showsInputs)));
     return QueueRequest.all(parts).thenApply(all -> all.stream().flatMap(List::stream).toList());
   }
 
@@ -195,16 +195,21 @@ record CallsRoute(RouteDependencies shared) {
         : List.of();
   }
 
-  private static List<JsonWriter> written(List<StoredCall> calls, Optional<Answer> ofHost) {
+  private static List<JsonWriter> written(
+      List<StoredCall> calls, Optional<Answer> ofHost, boolean showsInputs) {
     List<Repairs.Status> known = statuses(ofHost);
     String silence =
         ofHost.isEmpty() ? "a node that has its type" : "its host, which does not answer";
     List<JsonWriter> written = new ArrayList<>();
-    for (int index = 0; index < calls.size(); index++)
-      written.add(
+    for (int index = 0; index < calls.size(); index++) {
+      Call call = calls.get(index).call();
+      JsonWriter json =
           written(
               calls.get(index),
-              index < known.size() ? known.get(index) : new Repairs.Status(0, "", silence, false)));
+              index < known.size() ? known.get(index) : new Repairs.Status(0, "", silence, false));
+      written.add(
+          showsInputs && call.activity().isPresent() ? json.raw("input", call.body()) : json);
+    }
     return written;
   }
 
@@ -218,10 +223,16 @@ record CallsRoute(RouteDependencies shared) {
     if (call.activity().isPresent()) json.field("activity", call.activity().get());
     else json.field("participant", call.participant()).field("path", call.path());
     call.name().ifPresent(name -> json.field("name", name));
-    json.field("since", stored.due().atMillis());
+    json.field("since", call.firstStoredMillis(stored.due().atMillis()));
     if (call.hasDeadline()) json.field("deadline", call.deadlineMillis(stored.due().atMillis()));
-    json.field("attempts", status.attempts());
-    if (!status.lastError().isEmpty()) json.field("lastError", status.lastError());
+    json.field(
+        "attempts", Math.max(status.attempts(), call.retry().map(Call.Retry::failures).orElse(0)));
+    String lastError =
+        status.lastError().isEmpty()
+            ? call.retry().map(Call.Retry::lastError).orElse("")
+            : status.lastError();
+    if (!lastError.isEmpty()) json.field("lastError", lastError);
+    call.retry().ifPresent(retry -> json.field("nextAttempt", retry.nextMillis()));
     return json.field("waitsFor", status.waitsFor());
   }
 

@@ -23,6 +23,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.data.ErasedHistory;
 import folkmoot.gateway.routes.data.WatchRoute;
+import folkmoot.gateway.routes.services.KeyPoller;
 import folkmoot.protocol.TextRule;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
@@ -81,8 +82,10 @@ public final class EntityRoute {
   private final EntityListRoute lists;
   private final RecordedSteps recorded;
   private final WatchRoute watches;
+  private final KeyPoller poller;
 
-  public EntityRoute(RouteDependencies shared, WatchRoute watches) {
+  public EntityRoute(RouteDependencies shared, WatchRoute watches, KeyPoller poller) {
+    this.poller = poller;
     this.recorded = new RecordedSteps(shared);
     this.lists = new EntityListRoute(shared, recorded);
     this.watches = watches;
@@ -127,7 +130,9 @@ public final class EntityRoute {
       case PARKED_COMMAND -> parked.remove(request, segments[0], false);
       case PARKED_RETRY -> parked.remove(request, segments[0], true);
       case MESSAGE -> new MessageRoute(shared).serve(request, entity(segments), segments[2]);
-      default -> throw new IllegalStateException("no case for the route " + route);
+      case SCHEDULES, SCHEDULE ->
+          new ScheduleRoute(new RunCalls(shared, this, request)).serve(body, segments);
+      default -> new RunRoute(new RunCalls(shared, this, request), poller).serve(body, segments);
     };
   }
 
@@ -213,7 +218,7 @@ public final class EntityRoute {
     return json;
   }
 
-  private static void requireJson(byte[] json, GatewaySettings.Limits limits) throws BadRequest {
+  static void requireJson(byte[] json, GatewaySettings.Limits limits) throws BadRequest {
     try {
       JsonReader.requireValue(json, limits.maxJsonDepth());
     } catch (InvalidJson invalid) {
@@ -259,7 +264,7 @@ public final class EntityRoute {
     return submit(request, query, entity, command, change.encode());
   }
 
-  private CompletionStage<HttpResponse> submit(
+  CompletionStage<HttpResponse> submit(
       RequestInfo request, ServiceQuery query, EntityId entity, String command, byte[] json)
       throws BadRequest {
     Optional<IdempotencyKey> given =

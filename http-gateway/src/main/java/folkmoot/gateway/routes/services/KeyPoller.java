@@ -2,6 +2,7 @@ package folkmoot.gateway.routes.services;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.protocol.client.ReadLevel;
 import java.time.Duration;
@@ -19,8 +20,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * only a quarter of the connections and of the requests in flight, so that the request for which
  * they wait still gets in.
  */
-final class KeyPoller {
-  static final long MAX_WAIT_MILLIS = 30_000;
+public final class KeyPoller {
+  public static final long MAX_WAIT_MILLIS = 30_000;
 
   /** Most waits are short, so the pause between two reads begins small, and doubles. */
   private static final long FIRST_PAUSE_MILLIS = 20;
@@ -48,6 +49,51 @@ final class KeyPoller {
   /** Tells whether the client has closed its connection, or this node stops. */
   boolean isAbandoned(ServiceRequest request) {
     return request.info().isClosed().getAsBoolean() || leaving.get().isPresent();
+  }
+
+  /**
+   * Repeats a read until its answer is the awaited one, or the wait is over, and returns the last
+   * answer. It returns nothing if no place is free.
+   */
+  public <T> Optional<CompletionStage<T>> repeat(
+      RequestInfo request,
+      Duration wait,
+      Supplier<CompletionStage<T>> read,
+      Predicate<T> isAwaited) {
+    if (!places.tryAcquire()) return Optional.empty();
+    long endNanos = System.nanoTime() + wait.toNanos();
+    Predicate<T> isLast =
+        answer ->
+            isAwaited.test(answer)
+                || System.nanoTime() - endNanos >= 0
+                || request.isClosed().getAsBoolean()
+                || leaving.get().isPresent();
+    return Optional.of(
+        repeat(read, isLast, FIRST_PAUSE_MILLIS).whenComplete((_, _) -> places.release()));
+  }
+
+  private <T> CompletionStage<T> repeat(
+      Supplier<CompletionStage<T>> read, Predicate<T> isLast, long pauseMillis) {
+    return pause(pauseMillis)
+        .thenCompose(_ -> read.get())
+        .thenCompose(answer ->
+            isLast.test(answer)
+                ? CompletableFuture.completedFuture(answer)
+                : repeat(read, isLast, longer(pauseMillis)));
+  }
+
+  private static long longer(long pauseMillis) {
+    return Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+  }
+
+  private CompletionStage<Void> pause(long millis) {
+    CompletableFuture<Void> paused = new CompletableFuture<>();
+    var _ =
+        system
+            .scheduler()
+            .scheduleOnce(
+                Duration.ofMillis(millis), () -> paused.complete(null), system.executionContext());
+    return paused;
   }
 
   /** Lets a request wait if a place is free. */
@@ -91,16 +137,8 @@ final class KeyPoller {
       Duration wait,
       long pauseMillis,
       Continuation<ServiceRequest> then) {
-    long nextPause = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
-    CompletableFuture<Boolean> paused = new CompletableFuture<>();
-    system
-        .scheduler()
-        .scheduleOnce(
-            Duration.ofMillis(pauseMillis),
-            () -> paused.complete(isOver(request, wait)),
-            system.executionContext());
     return request.after(
-        paused,
+        pause(pauseMillis).thenApply(_ -> isOver(request, wait)),
         isOver ->
             isOver
                 ? then.apply(request)
@@ -110,6 +148,6 @@ final class KeyPoller {
                     found ->
                         found.isEmpty() || isAwaited.test(found.get().value())
                             ? then.apply(request)
-                            : poll(request, key, isAwaited, wait, nextPause, then)));
+                            : poll(request, key, isAwaited, wait, longer(pauseMillis), then)));
   }
 }

@@ -28,6 +28,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  */
 public final class ServiceRoutes {
   private final RouteDependencies shared;
+  private final KeyPoller poller;
   private final LockRoute locks;
   private final StreamRoute streams;
   private final SubscriptionRoute subscriptions;
@@ -38,7 +39,7 @@ public final class ServiceRoutes {
   public ServiceRoutes(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     this.shared = shared;
     this.keys = new KeyRoute(shared.settings(), shared.submitter(), shared.answers());
-    KeyPoller poller = new KeyPoller(shared, leaving);
+    this.poller = new KeyPoller(shared, leaving);
     this.locks = new LockRoute(shared, poller);
     this.streams = new StreamRoute(shared.settings().limits());
     MeterFamily meters = MeterFamily.of(shared.behind().meters(), "folkmoot_streams_");
@@ -51,6 +52,11 @@ public final class ServiceRoutes {
             shared.settings().limits().scans(),
             meters.counter("erasures", "Erasures of streams that have ended at this node."));
     this.sagas = new SagaRoute(shared.settings(), shared.behind().keyspaces(), poller);
+  }
+
+  /** Returns what all requests that wait share. */
+  public KeyPoller poller() {
+    return poller;
   }
 
   public CompletionStage<HttpResponse> serve(RequestInfo info, Body body) throws BadRequest {

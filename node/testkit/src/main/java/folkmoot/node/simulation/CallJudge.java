@@ -50,6 +50,9 @@ final class CallJudge {
   /** How often a turn has taken a result command, by its nonce. */
   private final Map<Long, Integer> taken = new HashMap<>();
 
+  /** How often a call or an ask was made, by its nonce for a failure. A repair repeats a step. */
+  private final Map<Long, Integer> made = new HashMap<>();
+
   /** The lowest log time at which each call can have been stored. */
   private final Map<Call, Long> madeMillis = new HashMap<>();
 
@@ -88,13 +91,17 @@ final class CallJudge {
     for (Call call : effects.calls()) {
       calls.put(call.onSuccess().nonce(), call);
       calls.put(call.onFailure().nonce(), call);
+      made.merge(call.onFailure().nonce(), 1, Integer::sum);
       madeMillis.put(call, turn.clocks().getMin());
     }
     for (Message message : effects.sent())
       message
           .attached(Attachment.Question.class)
           .filter(Attachment.Question::hasDeadline)
-          .ifPresent(ask -> asks.put(ask.onFailure().nonce(), ask));
+          .ifPresent(ask -> {
+            asks.put(ask.onFailure().nonce(), ask);
+            made.merge(ask.onFailure().nonce(), 1, Integer::sum);
+          });
   }
 
   private void judgeResult(StoredEntity before, Due result, EntityJudge.Proposed turn) {
@@ -141,7 +148,9 @@ final class CallJudge {
     for (Attachment.Question ask : asks.values()) {
       int answers = times(ask.onReply()) + times(ask.onFailure());
       log.check(
-          answers == (awaited.contains(ask.onFailure().nonce()) ? 0 : 1)
+          answers
+                  == made.get(ask.onFailure().nonce())
+                      - (awaited.contains(ask.onFailure().nonce()) ? 1 : 0)
               || (answers == 0 && erased.contains(ask.onFailure().nonce())),
           "answer: an ask of %s with a deadline has %s answers, or still awaits one",
           ask.onReply().to(),
@@ -152,10 +161,11 @@ final class CallJudge {
   private void judge(Call call, long reruns) {
     String key = call.idempotencyKey();
     int successes = times(call.onSuccess());
-    long missing = 1 + reruns - successes - times(call.onFailure());
+    int wanted = made.get(call.onFailure().nonce());
+    long missing = wanted + reruns - successes - times(call.onFailure());
     if (missing == 1 && successes == 0 && erased.contains(call.onFailure().nonce())) return;
     log.check(
-        successes <= 1 && missing == 0,
+        successes <= wanted && missing == 0,
         "call: that of %s to %s has not one result",
         call.onFailure().to(),
         call.target());

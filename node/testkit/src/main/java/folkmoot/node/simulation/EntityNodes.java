@@ -60,6 +60,8 @@ final class EntityNodes {
   /** Begins the keys of the events of entities. */
   static final String EVENTS = StreamKeys.EVENTS + EventKeys.STREAMS;
 
+  private static final String CALLS = "e/" + EntityKeys.CALLS;
+
   /**
    * Says what the nodes run.
    *
@@ -191,6 +193,11 @@ final class EntityNodes {
     installed.put(machine.voter.nodeId(), types);
   }
 
+  /** Returns the types that a node has at its next start. */
+  List<EntityCode<?, ?, ?>> typesOf(SimulatedMachine machine) {
+    return installed.getOrDefault(machine.voter.nodeId(), parts.types());
+  }
+
   private final class OwnCluster extends SimulatedCluster {
     OwnCluster(Machines.World world, Machines.Settings settings) {
       super(world, settings);
@@ -225,7 +232,7 @@ final class EntityNodes {
   }
 
   Entities.Setup setupAt(SimulatedMachine machine) {
-    List<EntityCode<?, ?, ?>> types = installed.getOrDefault(machine.voter.nodeId(), parts.types());
+    List<EntityCode<?, ?, ?>> types = typesOf(machine);
     Extension more = types.isEmpty() ? Extension.NONE : extension.apply(machine);
     return new Entities.Setup(
         Stream.concat(types.stream(), more.types().stream()).toList(),
@@ -268,13 +275,17 @@ final class EntityNodes {
     createKeyspace();
   }
 
-  /** Returns when all members know the keyspace. */
   void createKeyspace() {
+    createKeyspace(parts.partitions());
+  }
+
+  /** Returns when all members know the keyspace. */
+  void createKeyspace(int partitions) {
     KeyspaceSettings settings =
         new KeyspaceSettings(
             parts.strategy(),
             KeyspaceSettings.USUAL,
-            parts.partitions(),
+            partitions,
             new TreeSet<>(),
             Optional.empty(),
             new TreeMap<>(Map.of(KeyspaceContent.OPTION, KeyspaceContent.ENTITIES.label())));
@@ -407,16 +418,32 @@ final class EntityNodes {
   }
 
   /**
-   * Returns the next time at which a timer is due, a call has its deadline, or a quarantine ends.
+   * Returns the next time at which a timer is due, a call has its deadline or a stored retry, or a
+   * quarantine ends.
    */
   OptionalLong nextTimerMillis() {
     long now = wallMillis();
     return LongStream.concat(
             timed().mapToLong(EntityNodes::dueMillis),
-            storedInAll("e/" + EntityKeys.CALLS).stream()
-                .mapToLong(item -> Call.of(item).deadlineMillis(StreamEvent.of(item).atMillis())))
+            storedInAll(CALLS).stream().mapToLong(item -> nextMillis(item, now)))
         .filter(due -> due >= now && due < Long.MAX_VALUE)
         .min();
+  }
+
+  private static long nextMillis(ScanRange.Item item, long now) {
+    Call call = Call.of(item);
+    long deadline = call.deadlineMillis(StreamEvent.of(item).atMillis());
+    return call.retry()
+        .map(Call.Retry::nextMillis)
+        .filter(next -> next >= now && next < deadline)
+        .orElse(deadline);
+  }
+
+  /** Tells whether a record is a call in a long pause between two attempts. */
+  private static boolean pauses(ScanRange.Item item, long now) {
+    return item.key().startsWith(CALLS)
+        && Call.of(item).retry().filter(retry -> retry.nextMillis() >= now).isPresent()
+        && nextMillis(item, now) >= now;
   }
 
   private Stream<ScanRange.Item> timed() {
@@ -440,7 +467,7 @@ final class EntityNodes {
     long now = wallMillis();
     return Stream.concat(
             storedInAll("e/").stream()
-                .filter(item -> !item.key().startsWith(EVENTS))
+                .filter(item -> !item.key().startsWith(EVENTS) && !pauses(item, now))
                 .filter(item -> !item.key().startsWith(StreamKeys.events(EntityKeys.PARKED))),
             timed().filter(item -> dueMillis(item) < now))
         .map(item -> item.key().replace('\1', '/'))

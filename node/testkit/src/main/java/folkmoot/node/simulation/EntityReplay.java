@@ -16,6 +16,9 @@ import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
+import folkmoot.workflow.RunInfo;
+import folkmoot.workflow.run.Run;
+import folkmoot.workflow.run.RunCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +41,10 @@ final class EntityReplay {
   /** A message, and its place among those of its sender. */
   private record Sent(Message message, EntityId from, long place) {}
 
+  private static final List<String> REPAIRS =
+      List.of(
+          RunCommand.RetryRun.class.getSimpleName(), RunCommand.RewindRun.class.getSimpleName());
+
   private final ViolationLog log;
   private final CallJudge calls;
   private final EventJudge events = new EventJudge();
@@ -48,7 +55,19 @@ final class EntityReplay {
 
   private final Map<Long, Sent> sent = new LinkedHashMap<>();
   private final List<Message> received = new ArrayList<>();
-  private final Set<Long> nonces = new HashSet<>();
+
+  /** How often a message was sent again by a step that an operator has made its run repeat. */
+  private final Map<Long, Integer> repeats = new HashMap<>();
+
+  /** For each nonce, the repairs that its entity had had when it gave it last. */
+  private final Map<Long, Integer> nonces = new HashMap<>();
+
+  /** Counts the retries and rewinds of each run. A step keeps its nonces through them. */
+  private final Map<EntityId, Integer> repairs = new HashMap<>();
+
+  /** The runs that have been stuck. */
+  private final Set<EntityId> stuck = new HashSet<>();
+
   private final List<Message> parked = new ArrayList<>();
 
   /** The nonces of the timers that are parked. A retry brings each through the inbox, once. */
@@ -101,9 +120,10 @@ final class EntityReplay {
               timers.put(
                   EntityKeys.timer(entity, name, effects.next().timers().get(name)),
                   message.nonce()));
-      effects
-          .sent()
-          .forEach(message -> sent.put(message.nonce(), new Sent(message, entity, sent.size())));
+      followRun(entity, taken);
+      for (Message message : effects.sent())
+        if (sent.put(message.nonce(), new Sent(message, entity, sent.size())) != null)
+          repeats.merge(message.nonce(), 1, Integer::sum);
       calls.add(stored, taken, proposed);
       events.add(entity, effects);
       judgeNonces(entity, effects);
@@ -127,7 +147,25 @@ final class EntityReplay {
     effects.events().forEach(event -> given.add(event.id().high()));
     for (Call call : effects.calls())
       given.addAll(List.of(call.onSuccess().nonce(), call.onFailure().nonce()));
-    log.check(given.stream().allMatch(nonces::add), "nonce: %s gives one a second time", entity);
+    int repaired = repairs.getOrDefault(entity, 0);
+    for (long nonce : given) {
+      Integer before = nonces.put(nonce, repaired);
+      log.check(before == null || before < repaired, "nonce: %s gives one a second time", entity);
+    }
+  }
+
+  private void followRun(EntityId entity, Turn.Taken taken) {
+    String phase = taken.effects().next().indexValues().get(Run.PHASE_INDEX);
+    if (phase == null) return;
+    if (phase.equals(Run.indexValue(RunInfo.Phase.STUCK))) stuck.add(entity);
+    if (REPAIRS.contains(taken.input().message().command())
+        && taken.effects().status() == Receipt.REPLIED) repairs.merge(entity, 1, Integer::sum);
+  }
+
+  /** No turn sends the message with which a new host wakes a stuck run. */
+  private boolean isWakeOfHost(Message message) {
+    return stuck.contains(message.to())
+        && message.command().equals(RunCommand.Wake.class.getSimpleName());
   }
 
   private void followErasure(StoredEntity before, Turn.Taken taken) {
@@ -170,7 +208,8 @@ final class EntityReplay {
 
   private void take(Due due, long wallMillis) {
     if (due.timer().isEmpty()) {
-      if (!calls.isResult(due.message())) received.add(due.message());
+      if (!calls.isResult(due.message()) && !isWakeOfHost(due.message()))
+        received.add(due.message());
       return;
     }
     log.check(
@@ -234,13 +273,14 @@ final class EntityReplay {
     Set<Long> arrived = new HashSet<>();
     Map<List<EntityId>, Long> lastPlaces = new HashMap<>();
     for (Message message : received) {
+      boolean isRepeat = !arrived.add(message.nonce());
       log.check(
-          arrived.add(message.nonce()),
+          !isRepeat || repeats.merge(message.nonce(), -1, Integer::sum) >= 0,
           "once: %s has come to %s twice",
           message.command(),
           message.to());
       Sent origin = sent.get(message.nonce());
-      if (origin == null) continue;
+      if (origin == null || repeats.containsKey(message.nonce())) continue;
       Long before = lastPlaces.put(List.of(origin.from(), message.to()), origin.place());
       log.check(
           before == null || before <= origin.place(),
@@ -250,7 +290,8 @@ final class EntityReplay {
     }
     for (Sent each : sent.values())
       log.check(
-          arrived.remove(each.message().nonce()),
+          arrived.remove(each.message().nonce())
+              && repeats.getOrDefault(each.message().nonce(), 0) <= 0,
           "lost: %s from %s has not come to %s",
           each.message().command(),
           each.from(),

@@ -74,7 +74,7 @@ public final class ScriptedControls {
   }
 
   public void pin(String type, Optional<Integer> version, Set<Integer> except) {
-    int partitions = nodes.created().groups().size();
+    int partitions = nodes.keyspace().orElseGet(nodes::created).groups().size();
     Collection<OfferedCode> offered =
         nodes.offeredCode().getOrDefault(type, new TreeMap<>()).values();
     if (except.stream().anyMatch(partition -> partition < 0 || partition >= partitions))
@@ -93,6 +93,30 @@ public final class ScriptedControls {
       throw new IllegalArgumentException("a pin " + refused.reason());
     // The other nodes learn of it with the next heartbeat.
     cluster.runUntil(() -> false, Duration.ofMillis(500));
+  }
+
+  /** Returns when the catalog has accepted the split. */
+  public void split(int partitions) {
+    awaitSplit();
+    Optional<CatalogReply> reply =
+        await(
+            "a split",
+            told ->
+                nodes.operator.askCatalog(
+                    to ->
+                        new CatalogRequest.Split(
+                            EntityNodes.KEYSPACE, partitions, CrossWorld.TIMEOUT, to),
+                    told));
+    if (reply.orElse(null) instanceof CatalogReply.Refused refused)
+      throw new IllegalArgumentException("a split " + refused.reason());
+  }
+
+  void awaitSplit() {
+    awaitUntil(
+        "a split",
+        () ->
+            nodes.cluster.latestCatalog().find(EntityNodes.KEYSPACE).stream()
+                .allMatch(keyspace -> keyspace.splits().running().isEmpty()));
   }
 
   /** Adds the events of an entity that follow a number to a list, and then goes on. */
@@ -171,6 +195,7 @@ public final class ScriptedControls {
 
   public void backup() {
     cluster.awaitCalls();
+    awaitSplit();
     catchUp();
     backup = Optional.of(SimulatedBackup.of(cluster));
     pinsOfBackup = nodes.keyspace().map(Keyspace::pins).orElseGet(TreeMap::new);
@@ -195,7 +220,7 @@ public final class ScriptedControls {
                 && nodes.cluster.members().stream()
                     .allMatch(machine -> nodes.cluster.node(machine).isPresent()));
     if (!nodes.world.findings().none()) return;
-    nodes.createKeyspace();
+    nodes.createKeyspace(records.partitions().size());
     rewindJudge.run();
     cluster.watches.forEach(EntityWatch::connect);
     awaitUntil("a watch", () -> cluster.watches.stream().allMatch(EntityWatch::hasBegun));

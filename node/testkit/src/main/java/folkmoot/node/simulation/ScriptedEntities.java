@@ -7,6 +7,7 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.entities.StateAnswer;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
@@ -59,8 +60,8 @@ public final class ScriptedEntities implements AutoCloseable {
   /** The default of {@code gateway.scan-max-keys}. */
   private static final int MAX_PAGE = 1000;
 
-  /** The clocks jump to so long before a timer, since the nodes look for timers every 5 s. */
-  private static final long LEAD_MILLIS = 6500;
+  /** The clocks jump to so long before a timer, so that the nodes find it before it is due. */
+  private static final long LEAD_MILLIS = 100;
 
   private static final Duration STEP = Duration.ofMillis(100);
 
@@ -79,7 +80,7 @@ public final class ScriptedEntities implements AutoCloseable {
     this(settings, EntityRules.STANDARD);
   }
 
-  ScriptedEntities(Settings settings, EntityRules rules) {
+  public ScriptedEntities(Settings settings, EntityRules rules) {
     world = Machines.World.of(settings.seed(), Optional.empty());
     nodes =
         new EntityNodes(
@@ -233,8 +234,13 @@ public final class ScriptedEntities implements AutoCloseable {
           step < 6000 && isBusy() && nodes.wallMillis() < end && world.findings().none();
           step++) runUntil(() -> false, STEP);
       long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
-      long jump = Math.max(0, next - LEAD_MILLIS - nodes.wallMillis());
-      nodes.cluster.members().forEach(machine -> machine.pass(jump));
+      passTo(next - LEAD_MILLIS);
+      for (SimulatedMachine machine : nodes.cluster.members())
+        nodes
+            .cluster
+            .node(machine)
+            .flatMap(node -> node.actors.entities())
+            .ifPresent(Entities::poll);
       runUntil(() -> false, Duration.ofMillis(Math.max(0, next - nodes.wallMillis())).plus(STEP));
     }
   }
@@ -319,6 +325,20 @@ public final class ScriptedEntities implements AutoCloseable {
     nodes.install(machine(nodeId), types);
   }
 
+  public List<EntityCode<?, ?, ?>> typesOf(String nodeId) {
+    return nodes.typesOf(machine(nodeId));
+  }
+
+  public long wallMillis() {
+    return nodes.wallMillis();
+  }
+
+  /** Moves all wall clocks on to a time, while nothing runs. */
+  public void passTo(long millis) {
+    long jump = Math.max(0, millis - nodes.wallMillis());
+    nodes.cluster.members().forEach(machine -> machine.pass(jump));
+  }
+
   public void pause(String nodeId, Duration span) {
     nodes.cluster.machines().pause(machine(nodeId), Math.toIntExact(span.toMillis()));
   }
@@ -351,6 +371,7 @@ public final class ScriptedEntities implements AutoCloseable {
     heal();
     nodeIds().forEach(this::start);
     awaitCalls();
+    controls.awaitSplit();
   }
 
   /** Heals, starts all nodes, ends a pause, lets all work end, and judges. */

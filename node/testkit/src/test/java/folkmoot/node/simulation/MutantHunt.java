@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
  *       TransactionSimulationTest}, {@code EntitySimulationTest}.
  *   <li><b>the retries of clients:</b> {@code RetryMutantsTest}.
  *   <li><b>restores, rollouts, events and erasures of entities:</b> {@code ControlMutantsTest}.
+ *   <li><b>workflows:</b> {@code WorkflowMutantsTest}.
  *   <li><b>late attempts, played step by step:</b> {@code LateWritesTest}, {@code
  *       StampSimulationTest}, {@code LateServiceCallsTest}.
  *   <li><b>loads beside the log, played step by step:</b> {@code StagedLoadsTest}.

@@ -41,6 +41,7 @@ class MutantSeedsTest {
             StagedLoadsTest.hunts(),
             BackupsTest.hunts(),
             ControlMutantsTest.hunts(),
+            WorkflowMutantsTest.hunts(),
             SplitSeedsTest.hunts(),
             CombinedSimulationTest.hunts(),
             ProgressMutantsTest.hunts(),

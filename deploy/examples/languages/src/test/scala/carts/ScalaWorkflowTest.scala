@@ -1,0 +1,39 @@
+package carts
+
+import folkmoot.entity.Activity
+import folkmoot.testkit.EntityCluster
+import folkmoot.workflow.WorkflowType
+import java.time.Duration
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Test
+import scala.util.{Try, Using}
+
+final case class Delivery(customer: String, weeks: Int)
+
+final case class Delivered(parcels: List[String])
+
+object Deliveries {
+  val SHIP: Activity[String, String] = Activity.of("ship", classOf[String], classOf[String])
+
+  val TYPE: WorkflowType[Delivery, Delivered] =
+    WorkflowType.of[Delivery, Delivered]("delivery", classOf[Delivery], classOf[Delivered], (flow, delivery) =>
+      flow.loop[Delivered]("weeks", classOf[Delivered], Delivered(Nil), (sent: Delivered) => sent.parcels.size < delivery.weeks, sent => {
+        val parcel = Try(flow.run(SHIP, delivery.customer)).getOrElse("lost")
+        flow.sleep("week", Duration.ofDays(7))
+        Delivered(sent.parcels :+ parcel)
+      }))
+}
+
+class ScalaWorkflowTest {
+  @Test
+  def aLoopCapturesACaseClassAndAStepMayBeInTry(): Unit = {
+    val ship = Deliveries.SHIP.`with`((_, customer) => customer.toUpperCase)
+    Using.resource(EntityCluster.of(3).workflows(Deliveries.TYPE).activities(ship).start()) { cluster =>
+      val run = cluster.workflow(Deliveries.TYPE, "ann")
+      cluster.await(run.start(Delivery("ann", 2)))
+      cluster.skip(Duration.ofDays(15))
+      assertEquals(Delivered(List("ANN", "ANN")), cluster.await(run.result(Duration.ofSeconds(30))))
+      cluster.verify()
+    }
+  }
+}

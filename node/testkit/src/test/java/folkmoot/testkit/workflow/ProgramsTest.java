@@ -1,0 +1,23 @@
+package folkmoot.testkit.workflow;
+
+import folkmoot.protocol.entity.EntityRules;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The properties {@code folkmoot.first-seed} and {@code folkmoot.seeds} choose other seeds. */
+@Tag("slow")
+@Tag("long")
+class ProgramsTest {
+  static LongStream seeds() {
+    long first = Long.getLong("folkmoot.first-seed", 1);
+    return LongStream.range(first, first + Long.getLong("folkmoot.seeds", 10));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void eachStepHasOneEffectInItsOrder(long seed) {
+    Programs.judge(seed, EntityRules.STANDARD);
+  }
+}
