@@ -29,7 +29,7 @@ class StoredFormTest {
     Branch round = run.roundOf(run.advance(Entry.Kind.LOOP, "months", 4, 1));
     Branch branch = round.fork(round.advance(Entry.Kind.PARALLEL, "of 2", 0, 1), 1);
     assertThat(branch.advance(Entry.Kind.RUN, "charge", 5, 1).key("origin"))
-        .hasToString("10465d2a04d643bbbee782999393bc88");
+        .hasToString("b369e9b8120fd9423a2c7beb6a34a532");
   }
 
   @ParameterizedTest

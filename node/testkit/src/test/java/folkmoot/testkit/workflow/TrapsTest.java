@@ -263,7 +263,11 @@ class TrapsTest extends Flows {
     assertThatThrownBy(() -> cluster.operate(run).rewind("9")).hasMessageContaining("no entry");
     cluster.operate(run).rewind("1");
     assertThat(result(run)).isEqualTo("done");
-    assertThat(effects()).containsExactly("release 4", "share 6", "release 4");
+    assertThat(history(run))
+        .filteredOn(entry -> entry.kind() == HistoryEntry.Kind.CALL_BEGAN && entry.name().equals("run work"))
+        .extracting(HistoryEntry::json)
+        .containsExactly("\"release 4\"", "\"share 6\"", "\"release 4\"");
+    assertThat(effects()).as("one for each key").containsExactly("release 4", "share 6");
   }
 
   @Test
