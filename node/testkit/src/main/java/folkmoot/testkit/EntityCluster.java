@@ -67,7 +67,8 @@ public final class EntityCluster implements AutoCloseable {
   /** Has what is wrong with the code of workflows that a real node would still run. */
   private final NavigableSet<String> faults;
 
-  private EntityCluster(ScriptedEntities.Settings settings, EntityRules rules, NavigableSet<String> faults) {
+  private EntityCluster(
+      ScriptedEntities.Settings settings, EntityRules rules, NavigableSet<String> faults) {
     this.faults = faults;
     this.seed = settings.seed();
     this.cluster = new ScriptedEntities(settings, rules);

@@ -98,16 +98,19 @@ public record Entry(
 
   Entry ended(End how, long millis, String newLabel, Json newValue) {
     return new Entry(
-        path, kind, name, hash, ticket, version, due, how, millis, newLabel, newValue, round, cancelled);
+        path, kind, name, hash, ticket, version, due, how, millis, newLabel, newValue, round,
+        cancelled);
   }
 
   Entry inNextRound(Json state, long millis) {
     return new Entry(
-        path, kind, name, hash, ticket, version, due, end, millis, label, state, round + 1, cancelled);
+        path, kind, name, hash, ticket, version, due, end, millis, label, state, round + 1,
+        cancelled);
   }
 
   Entry withCancellation(boolean isKnown) {
-    return new Entry(path, kind, name, hash, ticket, version, due, end, at, label, value, round, isKnown);
+    return new Entry(
+        path, kind, name, hash, ticket, version, due, end, at, label, value, round, isKnown);
   }
 
   /** Tells whether the run waits for it. */

@@ -26,8 +26,7 @@ public sealed interface RunCommand {
   /** Carries the answer to the call with this ticket. */
   record Answered(long ticket) implements Inner, Schedule.Command {}
 
-  record ChildEnded(
-      long ticket, RunInfo.Phase phase, Json result, String reason, String text)
+  record ChildEnded(long ticket, RunInfo.Phase phase, Json result, String reason, String text)
       implements Inner, Schedule.Command {}
 
   /** Comes from the timer, or from a new host that finds the run stuck. */

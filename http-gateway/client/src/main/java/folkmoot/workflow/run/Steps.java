@@ -126,9 +126,7 @@ final class Steps {
             json,
             () -> {
               Run.Parent parent =
-                  kind == Kind.CHILD
-                      ? new Run.Parent(type.name(), id, call.ticket())
-                      : null;
+                  kind == Kind.CHILD ? new Run.Parent(type.name(), id, call.ticket()) : null;
               draft.requests.add(
                   Request.Message.of(
                       call.key(draft.origin()),

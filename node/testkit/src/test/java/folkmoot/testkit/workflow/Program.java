@@ -96,7 +96,9 @@ record Program(long seed, String place, int depth) {
                   new Rounds(0, ""),
                   state -> state.done() < parts().size(),
                   state ->
-                      new Rounds(state.done() + 1, state.results() + part(state.done()).play(flow, version)))
+                      new Rounds(
+                          state.done() + 1,
+                          state.results() + part(state.done()).play(flow, version)))
               .results();
       case CATCH -> {
         try {

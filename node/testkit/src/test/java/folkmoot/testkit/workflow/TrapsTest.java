@@ -74,11 +74,12 @@ class TrapsTest extends Flows {
     cluster.skip(DAY);
     result(run);
     var newer =
-        type((flow, _) -> {
-              flow.sleep("trial", DAY);
-              if (flow.since(2)) flow.run(WORK, "check");
-              return flow.run(WORK, "charge") + flow.run(WORK, "charge");
-            })
+        type(
+                (flow, _) -> {
+                  flow.sleep("trial", DAY);
+                  if (flow.since(2)) flow.run(WORK, "check");
+                  return flow.run(WORK, "charge") + flow.run(WORK, "charge");
+                })
             .version(2);
     cluster.deploy(newer);
     cluster.restore();
@@ -264,7 +265,8 @@ class TrapsTest extends Flows {
     cluster.operate(run).rewind("1");
     assertThat(result(run)).isEqualTo("done");
     assertThat(history(run))
-        .filteredOn(entry -> entry.kind() == HistoryEntry.Kind.CALL_BEGAN && entry.name().equals("run work"))
+        .filteredOn(entry ->
+            entry.kind() == HistoryEntry.Kind.CALL_BEGAN && entry.name().equals("run work"))
         .extracting(HistoryEntry::json)
         .containsExactly("\"release 4\"", "\"share 6\"", "\"release 4\"");
     assertThat(effects()).as("one for each key").containsExactly("release 4", "share 6");
