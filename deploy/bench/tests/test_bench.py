@@ -167,7 +167,7 @@ class Machine(unittest.TestCase):
                 self.assertEqual(os.path.realpath(again.folder), os.path.realpath(folder))
                 self.assertEqual(again.arguments, ["sleep", "60"])
                 self.assertGreaterEqual(processes.cpu_seconds(pid), 0)
-                self.assertGreater(processes.resident_mib(pid), 0)
+                self.until(lambda: processes.resident_mib(pid) > 0)
             finally:
                 processes.kill(pid)
             self.assertFalse(processes.alive(pid))
