@@ -1,5 +1,6 @@
 package seats
 
+import com.fasterxml.jackson.module.kotlin.kotlinModule
 import folkmoot.entity.Activity
 import folkmoot.testkit.EntityCluster
 import folkmoot.workflow.RunInfo
@@ -29,7 +30,7 @@ class KotlinWorkflowTest {
                 flow.sleep("month", Duration.ofDays(30))
                 Paid(paid.months + 1, paid.receipts + receipts)
             }
-        }.signals(Confirmed::class.java)
+        }.signals(Confirmed::class.java).modules(kotlinModule())
         start(type).use { cluster ->
             val run = cluster.workflow(type, "ann")
             cluster.await(run.start(Pass("ann", 2)))
@@ -45,7 +46,7 @@ class KotlinWorkflowTest {
         val type = WorkflowType.of("pass", Pass::class.java, Paid::class.java) { flow, _ ->
             var rounds = 0
             flow.loop("months", Paid::class.java, Paid(), { it.months < 2 }) { Paid(++rounds) }
-        }
+        }.modules(kotlinModule())
         start(type).use { cluster ->
             val run = cluster.workflow(type, "ann")
             cluster.await(run.start(Pass("ann", 2)))

@@ -1,12 +1,13 @@
 package carts
 
+import com.fasterxml.jackson.module.scala.DefaultScalaModule
 import folkmoot.entity.Activity
 import folkmoot.testkit.EntityCluster
-import folkmoot.workflow.WorkflowType
+import folkmoot.workflow.{StepRejected, WorkflowType}
 import java.time.Duration
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Test
-import scala.util.{Try, Using}
+import scala.util.Using
 
 final case class Delivery(customer: String, weeks: Int)
 
@@ -18,15 +19,15 @@ object Deliveries {
   val TYPE: WorkflowType[Delivery, Delivered] =
     WorkflowType.of[Delivery, Delivered]("delivery", classOf[Delivery], classOf[Delivered], (flow, delivery) =>
       flow.loop[Delivered]("weeks", classOf[Delivered], Delivered(Nil), (sent: Delivered) => sent.parcels.size < delivery.weeks, sent => {
-        val parcel = Try(flow.run(SHIP, delivery.customer)).getOrElse("lost")
+        val parcel = try flow.run(SHIP, delivery.customer) catch { case _: StepRejected => "lost" }
         flow.sleep("week", Duration.ofDays(7))
         Delivered(sent.parcels :+ parcel)
-      }))
+      })).modules(DefaultScalaModule)
 }
 
 class ScalaWorkflowTest {
   @Test
-  def aLoopCapturesACaseClassAndAStepMayBeInTry(): Unit = {
+  def aLoopCapturesACaseClass(): Unit = {
     val ship = Deliveries.SHIP.`with`((_, customer) => customer.toUpperCase)
     Using.resource(EntityCluster.of(3).workflows(Deliveries.TYPE).activities(ship).start()) { cluster =>
       val run = cluster.workflow(Deliveries.TYPE, "ann")
