@@ -101,9 +101,9 @@ class Sharing(unittest.TestCase):
         self.assertEqual(self.reported(), set(BUNDLES))
         counter, ours, batching, jdbc, restate = Noting.all
         self.assertEqual([each.stopped for each in Noting.all], [2, 5, 3, 4, 5])
-        self.assertEqual(ours.seconds[::2], [60, 30, 3, 30, 3, 60, 60])
+        self.assertEqual(ours.seconds[::2], [60, 30, 3, 30, 3, 60, 60, 60, 3])
         self.assertEqual([each.seconds[::2] for each in (counter, batching, jdbc, restate)],
-                         [[60], [60, 3, 30, 3], [60], [60]])
+                         [[60], [60, 3, 30, 3], [60], [60, 60, 3]])
 
     def test_two_clusters_serve_all_rows_of_engines(self):
         with mock.patch("harness.trials.killed", return_value={"done_pct": 100}):
@@ -129,7 +129,9 @@ class Sharing(unittest.TestCase):
             checkouts.Checkout.warmed(nodes)
         done = [call for call in nodes.method_calls if call[0] != "await_balance"]
         self.assertEqual(done, [mock.call.create(name="counters", content="entities"), mock.call.drop("counters"),
-                                mock.call.create(name="objects", content="entities", partitions=4)])
+                                mock.call.create(name="objects", content="entities", partitions=4),
+                                mock.call.drop("objects"),
+                                mock.call.create(name="runs", content="entities", partitions=4)])
 
     def test_a_run_waits_until_the_other_side_rests_but_not_for_ever(self):
         for cpu, looks in (([0, 0.2, 0.2, 0.21], 2), (range(100), warmth.REST_LOOKS)):
