@@ -101,6 +101,7 @@ record RunRef<I, R>(
 
   @Override
   public Flow.Publisher<HistoryEntry> history() {
-    return Runs.map(entity.events(0), Happening::read);
+    return Runs.map(
+        entity.events(0), event -> Happening.read(event, ((ReceivedEvent) event).body()));
   }
 }

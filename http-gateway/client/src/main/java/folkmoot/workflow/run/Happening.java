@@ -19,11 +19,14 @@ public record Happening(HistoryEntry.Kind kind, String path, String name, Json v
     return new Happening(kind, "", "", value, text);
   }
 
-  /** Reads any event of a run, also one of an operator who has treated it as a plain entity. */
-  public static HistoryEntry read(EntityEvent event) {
+  /**
+   * Reads any event of a run, also one of an operator who has treated it as a plain entity. The
+   * form of its body does not depend on the version of the workflow.
+   */
+  public static HistoryEntry read(EntityEvent event, String body) {
     Happening told =
         event.kind() == EntityEvent.Kind.EMITTED
-            ? event.as(Happening.class)
+            ? RunValues.readPlain(body, Happening.class)
             : ofRun(HistoryEntry.Kind.REPAIRED, Json.NULL, event.name());
     return new HistoryEntry(
         event.at(), told.kind(), told.path(), told.name(), told.value().text(), told.text());

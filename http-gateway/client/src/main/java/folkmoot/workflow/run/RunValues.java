@@ -42,9 +42,11 @@ public record RunValues(EntityType<?, ?, ?> type) {
 
   /** Reads what {@link #plain} has made of a text. */
   public static String text(Json json) {
-    return json.isNull()
-        ? ""
-        : map("A text is broken", () -> EntityJson.MAPPER.readValue(json.text(), String.class));
+    return json.isNull() ? "" : readPlain(json.text(), String.class);
+  }
+
+  static <T> T readPlain(String json, Class<T> as) {
+    return map(unfit(as), () -> TypeJson.DEFAULT.stored().readValue(json, as));
   }
 
   public static Json parse(String json) {

@@ -239,6 +239,23 @@ class TrapsTest extends Flows {
         .containsSubsequence(HistoryEntry.Kind.STUCK, HistoryEntry.Kind.RESUMED);
   }
 
+  @Test
+  void codeOfAnyVersionReadsTheWholeHistory() {
+    WorkflowType<Go, String> older =
+        WorkflowType.of("flow", Go.class, String.class, (flow, _) -> "" + flow.receive(Go.class))
+            .signals(Order.class);
+    WorkflowType<Go, String> newer = older.version(2);
+    cluster = builder(older).start();
+    cluster.await(cluster.workflow(older, "r").start(new Go(1)));
+    cluster.deploy(newer);
+    cluster.await(cluster.workflow(newer, "r").signal(new Go(2)));
+
+    for (WorkflowType<Go, String> reader : List.of(older, newer))
+      assertThat(history(cluster.workflow(reader, "r")))
+          .extracting(HistoryEntry::json)
+          .containsSubsequence("{\"number\":1}", "{\"number\":2}");
+  }
+
   private static WorkflowType<String, String> withFinally(int version) {
     return type(
             (flow, _) -> {
