@@ -479,7 +479,8 @@ final class ActiveEntity {
     long attempts = Counters.decode(values.get(0).bytes());
     if (attempts >= MOST_ATTEMPTS)
       end(new Verdict.Failed(MOST_ATTEMPTS + " more hosts have ended while they ran this command"));
-    else if (attempts > 0 && take.task() == Task.COUNT_FIRST) end(new Verdict.Suspect());
+    else if (attempts > 0 && take.task() == Task.COUNT_FIRST)
+      end(new Verdict.Suspect(attempts == MOST_ATTEMPTS - 1));
     else
       node.store()
           .write(

@@ -6,6 +6,7 @@ import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.HostRule;
 import folkmoot.protocol.heap.Share;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,12 @@ final class EntityHost {
 
   /** So many turns that share commits lend their places to others, since they need no worker. */
   private static final int MAX_LENT = 256;
+
+  /**
+   * Hosts that end for another reason, one after the other, would use up the attempts of a harmless
+   * command. A host that has outlasted this time is unlikely to end just during the last one.
+   */
+  private static final Duration BEFORE_LAST_ATTEMPT = Duration.ofSeconds(10);
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -271,13 +278,17 @@ final class EntityHost {
         mailboxes.hold(mailbox, pending, ended.trouble().get());
     }
     if (!(ended.verdicts().get(0) instanceof Verdict.Counted)) endTrial(turn.get(0));
-    if (ended.trouble().isPresent() && !mailbox.isEmpty()) {
-      mailbox.isPaused = true;
-      timers.startSingleTimer(new Resume(mailbox.address), EntityNode.PAUSE);
-    }
+    if (ended.trouble().isPresent() && !mailbox.isEmpty()) pause(mailbox, EntityNode.PAUSE);
+    if (ended.verdicts().get(0) instanceof Verdict.Suspect suspect && suspect.hasOneAttemptLeft())
+      pause(mailbox, BEFORE_LAST_ATTEMPT);
     // Others may wait for its place.
     if (!(mailbox.isInBackground ? readyInBackground : ready).isEmpty()) stop(mailbox);
     proceed(mailbox);
+  }
+
+  private void pause(Mailbox mailbox, Duration time) {
+    mailbox.isPaused = true;
+    timers.startSingleTimer(new Resume(mailbox.address), time);
   }
 
   private void endTrial(Pending pending) {

@@ -56,7 +56,7 @@ sealed interface Verdict {
   record Failed(String error) implements Verdict {}
 
   /** Another process has begun with it, and may have died of it. */
-  record Suspect() implements Verdict {}
+  record Suspect(boolean hasOneAttemptLeft) implements Verdict {}
 
   /** This process has counted its attempt, and may run it. */
   record Counted() implements Verdict {}

@@ -222,6 +222,40 @@ class EntityClusterTest {
     }
   }
 
+  /** Each host ends for another reason within 4 s, at the latest while it runs the message. */
+  @Test
+  void aWaveOfCrashesParksNoHarmlessMessage() {
+    List<EntityCluster> unstable = new ArrayList<>();
+    List<EntityType<Act, Old, String>> self = new ArrayList<>();
+    self.add(
+        EntityType.of(
+            "harmless",
+            Act.class,
+            Old.class,
+            String.class,
+            new Old(""),
+            (context, state, act) -> {
+              if (act.what().equals("send")) context.send(self.get(0), "target", new Act("taken"));
+              else if (!unstable.isEmpty()) unstable.removeFirst().crash("node-1");
+              return Effect.persist(new Old(state.log() + act.what()), state.log());
+            }));
+    try (EntityCluster cluster = EntityCluster.of(1).types(self.get(0)).start()) {
+      var sent = cluster.entity(self.get(0), "source").ask(new Act("send"));
+      for (int life = 0; life < 8; life++) {
+        unstable.add(cluster);
+        cluster.run(Duration.ofSeconds(4));
+        if (!unstable.isEmpty()) unstable.removeFirst().crash("node-1");
+        cluster.restart("node-1");
+      }
+      cluster.run(Duration.ofSeconds(15));
+      cluster.await(sent);
+
+      assertThat(cluster.parked()).isEmpty();
+      assertThat(cluster.await(cluster.entity(self.get(0), "target").ask(new Act("read"))))
+          .isEqualTo("taken");
+    }
+  }
+
   @Test
   void aMessageThatEndsThreeHostsIsParkedAndItsNeighboursAreNot() {
     List<EntityCluster> running = new ArrayList<>();
@@ -249,7 +283,7 @@ class EntityClusterTest {
       for (int life = 0; life < 6; life++) {
         if (running.isEmpty()) running.add(cluster);
         cluster.restart("node-1");
-        cluster.run(Duration.ofSeconds(4));
+        cluster.run(Duration.ofSeconds(15));
       }
       cluster.await(sent);
       cluster.verify();
