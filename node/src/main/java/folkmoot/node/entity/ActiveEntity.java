@@ -61,9 +61,8 @@ final class ActiveEntity {
     RUN,
     /** Looks for the receipt of a command that is too old to run. */
     LOOK_UP,
-    /** Counts an attempt at an inherited command, unless another process has made one. */
-    COUNT_FIRST,
-    COUNT_AGAIN
+    /** Counts an attempt at an inherited command, unless it finds one that it did not know. */
+    COUNT
   }
 
   /**
@@ -71,12 +70,14 @@ final class ActiveEntity {
    *
    * @param failures the errors of the commands that must not run again, by their keys
    * @param earlierRuns of the commands that were too slow for a joint turn, by their keys
+   * @param knownAttempts of other processes at the first command
    */
   record Take(
       Task task,
       List<Input> inputs,
       Map<String, String> failures,
-      Map<String, HandlerRun> earlierRuns) {}
+      Map<String, HandlerRun> earlierRuns,
+      long knownAttempts) {}
 
   /**
    * A turn has ended. Inputs without a verdict are still open.
@@ -110,7 +111,7 @@ final class ActiveEntity {
   /** The record as it was last read or written. */
   private Optional<EntityStore.Value> known = Optional.empty();
 
-  private Take take = new Take(Task.RUN, List.of(), Map.of(), Map.of());
+  private Take take = new Take(Task.RUN, List.of(), Map.of(), Map.of(), 0);
   private SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
   private boolean isUncertain;
 
@@ -477,10 +478,9 @@ final class ActiveEntity {
    */
   private void onAttempts(List<EntityStore.Value> values) {
     long attempts = Counters.decode(values.get(0).bytes());
-    if (attempts >= MOST_ATTEMPTS)
+    if (attempts > take.knownAttempts()) end(new Verdict.Suspect(attempts));
+    else if (attempts >= MOST_ATTEMPTS)
       end(new Verdict.Failed(MOST_ATTEMPTS + " more hosts have ended while they ran this command"));
-    else if (attempts > 0 && take.task() == Task.COUNT_FIRST)
-      end(new Verdict.Suspect(attempts == MOST_ATTEMPTS - 1));
     else
       node.store()
           .write(

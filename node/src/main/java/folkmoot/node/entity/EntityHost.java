@@ -76,9 +76,9 @@ final class EntityHost {
 
   /**
    * Hosts that end for another reason, one after the other, would use up the attempts of a harmless
-   * command. A host that has outlasted this time is unlikely to end just during the last one.
+   * command. So a host lets this time pass before it makes the last attempt, or parks the command.
    */
-  private static final Duration BEFORE_LAST_ATTEMPT = Duration.ofSeconds(10);
+  private static final Duration AFTER_REPEATED_ATTEMPTS = Duration.ofSeconds(10);
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -279,8 +279,8 @@ final class EntityHost {
     }
     if (!(ended.verdicts().get(0) instanceof Verdict.Counted)) endTrial(turn.get(0));
     if (ended.trouble().isPresent() && !mailbox.isEmpty()) pause(mailbox, EntityNode.PAUSE);
-    if (ended.verdicts().get(0) instanceof Verdict.Suspect suspect && suspect.hasOneAttemptLeft())
-      pause(mailbox, BEFORE_LAST_ATTEMPT);
+    if (ended.verdicts().get(0) instanceof Verdict.Suspect suspect && suspect.attempts() > 1)
+      pause(mailbox, AFTER_REPEATED_ATTEMPTS);
     // Others may wait for its place.
     if (!(mailbox.isInBackground ? readyInBackground : ready).isEmpty()) stop(mailbox);
     proceed(mailbox);

@@ -112,15 +112,18 @@ final class Mailbox {
       pending.earlierRun.ifPresent(run -> earlierRuns.put(pending.input.key(), run));
     }
     return new ActiveEntity.Take(
-        task, turn.stream().map(pending -> pending.input).toList(), failures, earlierRuns);
+        task,
+        turn.stream().map(pending -> pending.input).toList(),
+        failures,
+        earlierRuns,
+        first().knownAttempts);
   }
 
   private static ActiveEntity.Task taskOf(Pending pending, long nowMillis) {
     return switch (pending.trust) {
       case TRUSTED ->
           pending.isTooOld(nowMillis) ? ActiveEntity.Task.LOOK_UP : ActiveEntity.Task.RUN;
-      case INHERITED -> ActiveEntity.Task.COUNT_FIRST;
-      case SUSPECT -> ActiveEntity.Task.COUNT_AGAIN;
+      case INHERITED, SUSPECT -> ActiveEntity.Task.COUNT;
     };
   }
 

@@ -155,7 +155,10 @@ final class Mailboxes {
         if (givenUp.size() > MAX_GIVEN_UP) givenUp.remove(givenUp.keySet().iterator().next());
         pending.trust = Pending.Trust.TRUSTED;
       }
-      case Verdict.Suspect _ -> pending.trust = Pending.Trust.SUSPECT;
+      case Verdict.Suspect suspect -> {
+        pending.trust = Pending.Trust.SUSPECT;
+        pending.knownAttempts = suspect.attempts();
+      }
       case Verdict.Counted _ -> pending.trust = Pending.Trust.TRUSTED;
       case Verdict.Held held -> hold(mailbox, pending, held.reason());
       case Verdict.Decided _,

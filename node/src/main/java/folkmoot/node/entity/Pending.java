@@ -30,6 +30,10 @@ final class Pending {
   final Optional<ActorRef<EntityScheduler.Command>> scheduler;
 
   Trust trust;
+
+  /** So many other processes have begun with it, as far as this host has seen. */
+  long knownAttempts;
+
   Optional<String> failure = Optional.empty();
 
   /** A joint turn has begun this command, and has gone on without it. */

@@ -55,8 +55,8 @@ sealed interface Verdict {
   /** The next turn must commit it as a failure, and must not run it. */
   record Failed(String error) implements Verdict {}
 
-  /** Another process has begun with it, and may have died of it. */
-  record Suspect(boolean hasOneAttemptLeft) implements Verdict {}
+  /** So many other processes have begun with it, and may have died of it. */
+  record Suspect(long attempts) implements Verdict {}
 
   /** This process has counted its attempt, and may run it. */
   record Counted() implements Verdict {}
