@@ -29,7 +29,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Starts, signals, shows and repairs the runs of workflows. */
 record RunRoute(RunCalls calls, KeyPoller poller) {
-  /** What the list of the calls of an entity adds to a wait. */
+  /** A waiting step shows these fields of its open call. */
   private static final Set<String> OF_ATTEMPTS =
       Set.of("attempts", "lastError", "nextAttempt", "waitsFor", "input");
 
