@@ -55,6 +55,10 @@ final class EntityHost {
 
   private record Resume(Mailbox.Address address) implements Command {}
 
+  /** Ends a wait for calm, which began at this count of {@linkplain HostTable#changes changes}. */
+  private record ResumeIfCalm(Mailbox.Address address, long changes, int waitsLeft)
+      implements Command {}
+
   private record JointTurnEnded(JointTurn.Ended ended) implements Command {}
 
   private record Overran(String group, JointRun.Overrun news) implements Command {}
@@ -76,9 +80,13 @@ final class EntityHost {
 
   /**
    * Hosts that end for another reason, one after the other, would use up the attempts of a harmless
-   * command. So a host lets this time pass before it makes the last attempt, or parks the command.
+   * command. So a host makes the last attempt, or parks the command, only after the cluster has
+   * been calm for this time.
    */
-  private static final Duration AFTER_REPEATED_ATTEMPTS = Duration.ofSeconds(10);
+  private static final Duration CALM = Duration.ofSeconds(10);
+
+  /** A node that crashes again and again must not hold up an entity for ever. */
+  private static final int MAX_WAITS_FOR_CALM = 30;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -169,6 +177,7 @@ final class EntityHost {
       case JointTurnEnded turn -> bundles.onEnded(turn.ended());
       case Overran overran -> onOverrun(overran.group(), overran.news());
       case Resume resume -> resume(mailboxes.of(resume.address()));
+      case ResumeIfCalm wait -> resumeIfCalm(wait);
       case Tick.INSTANCE -> onTick();
       case Tick.FOR_BUNDLES -> {}
     }
@@ -201,7 +210,7 @@ final class EntityHost {
       case Ask ask -> CommandBundle.isBundle(ask.request().operation());
       case TurnEnded turn -> bundles.holds(turn.ended().address());
       case JointTurnEnded _, Overran _, Tick _ -> true;
-      case Deliver _, Work _, Continue _, Resume _ -> false;
+      case Deliver _, Work _, Continue _, Resume _, ResumeIfCalm _ -> false;
     };
   }
 
@@ -278,17 +287,30 @@ final class EntityHost {
         mailboxes.hold(mailbox, pending, ended.trouble().get());
     }
     if (!(ended.verdicts().get(0) instanceof Verdict.Counted)) endTrial(turn.get(0));
-    if (ended.trouble().isPresent() && !mailbox.isEmpty()) pause(mailbox, EntityNode.PAUSE);
+    if (ended.trouble().isPresent() && !mailbox.isEmpty()) pause(mailbox);
     if (ended.verdicts().get(0) instanceof Verdict.Suspect suspect && suspect.attempts() > 1)
-      pause(mailbox, AFTER_REPEATED_ATTEMPTS);
+      awaitCalm(mailbox, MAX_WAITS_FOR_CALM);
     // Others may wait for its place.
     if (!(mailbox.isInBackground ? readyInBackground : ready).isEmpty()) stop(mailbox);
     proceed(mailbox);
   }
 
-  private void pause(Mailbox mailbox, Duration time) {
+  private void pause(Mailbox mailbox) {
     mailbox.isPaused = true;
-    timers.startSingleTimer(new Resume(mailbox.address), time);
+    timers.startSingleTimer(mailbox.address, new Resume(mailbox.address), EntityNode.PAUSE);
+  }
+
+  private void awaitCalm(Mailbox mailbox, int waits) {
+    mailbox.isPaused = true;
+    long changes = host.node().hosts().changes();
+    timers.startSingleTimer(
+        mailbox.address, new ResumeIfCalm(mailbox.address, changes, waits - 1), CALM);
+  }
+
+  private void resumeIfCalm(ResumeIfCalm wait) {
+    Mailbox mailbox = mailboxes.of(wait.address());
+    if (wait.changes() == host.node().hosts().changes() || wait.waitsLeft() == 0) resume(mailbox);
+    else awaitCalm(mailbox, wait.waitsLeft());
   }
 
   private void endTrial(Pending pending) {

@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -49,6 +50,7 @@ public final class HostTable {
   private final SortedMap<String, TypeDetails> ownDetails = new ConcurrentSkipListMap<>();
   private final SortedMap<String, Offer> offers = new ConcurrentSkipListMap<>();
   private final SortedMap<String, String> leaders = new ConcurrentSkipListMap<>();
+  private final AtomicLong changes = new AtomicLong();
 
   HostTable(
       String self,
@@ -104,15 +106,23 @@ public final class HostTable {
   boolean heard(
       String nodeId, SortedMap<String, Integer> versions, SortedMap<String, TypeDetails> details) {
     Offer before = offers.put(nodeId, new Offer(versions, details, clock.nanos()));
-    return before == null || !isRecent(before) || !before.versions().equals(versions);
+    boolean isNews = before == null || !isRecent(before) || !before.versions().equals(versions);
+    if (isNews) changes.incrementAndGet();
+    return isNews;
   }
 
   void forget(String nodeId) {
-    offers.remove(nodeId);
+    if (offers.remove(nodeId) != null) changes.incrementAndGet();
     leaders.values().removeIf(nodeId::equals);
   }
 
+  /** Returns how often a node has come or gone, or a leader has changed. */
+  long changes() {
+    return changes.get();
+  }
+
   void leaderIs(String group, Optional<String> nodeId) {
+    if (!nodeId.equals(leader(group))) changes.incrementAndGet();
     nodeId.ifPresentOrElse(leader -> leaders.put(group, leader), () -> leaders.remove(group));
   }
 

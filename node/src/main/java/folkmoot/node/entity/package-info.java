@@ -39,8 +39,9 @@
  *       still there. No command is overwritten, and the entity gets one result.
  *   <li><b>Commands that end a host:</b> A new host counts an attempt before it runs each of the
  *       first 512 waiting commands. Those that another process has tried run one at a time. Three
- *       counted attempts park the command, and not its neighbours. A host waits 10 s before it acts
- *       on a count above one, so a wave of crashes that have another cause rarely parks a command.
+ *       counted attempts park the command, and not its neighbours. A host acts on a count above one
+ *       only after 10 s in which no node or leader has come or gone. Crashes that go on while the
+ *       command waits have another cause.
  * </ul>
  */
 package folkmoot.node.entity;

@@ -5,6 +5,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The properties {@code folkmoot.first-seed} and {@code folkmoot.seeds} choose other seeds. */
 @Tag("slow")
@@ -17,6 +18,7 @@ class ProgramsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @ValueSource(longs = {1056, 1408, 1654}) // Waves of crashes had made harmless runs stuck.
   void eachStepHasOneEffectInItsOrder(long seed) {
     Programs.judge(seed, EntityRules.STANDARD);
   }
