@@ -2603,7 +2603,7 @@ paths:
         - { $ref: "#/components/parameters/idempotencyKey" }
         - { $ref: "#/components/parameters/attemptAge" }
         - { $ref: "#/components/parameters/callStamp" }
-      requestBody: { description: "The input, at most 32 KiB.", content: { application/json: { schema: {} } } }
+      requestBody: { description: "The input, at most 32000 bytes.", content: { application/json: { schema: {} } } }
       responses:
         "200":
           description: "The run."
@@ -2645,7 +2645,7 @@ paths:
         - { $ref: "#/components/parameters/idempotencyKey" }
         - { $ref: "#/components/parameters/attemptAge" }
         - { $ref: "#/components/parameters/callStamp" }
-      requestBody: { description: "The fields of the signal, at most 32 KiB.", content: { application/json: { schema: { type: object, additionalProperties: true } } } }
+      requestBody: { description: "The fields of the signal, at most 32000 bytes.", content: { application/json: { schema: { type: object, additionalProperties: true } } } }
       responses:
         "200":
           description: "It waits in the run until the code receives it."
@@ -2732,7 +2732,7 @@ paths:
           description: "no_run"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "no_such_step, step_open or run_ended"
+          description: "no_such_step, step_open, unsafe_rewind or run_ended"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/keyspaces/{keyspace}/workflows/{type}/{id}/resolve:
@@ -2769,7 +2769,7 @@ paths:
       - { $ref: "#/components/parameters/runId" }
       - { $ref: "#/components/parameters/timeout" }
     post:
-      summary: End a run at once, without its code and its undos.
+      summary: End a run and its awaited children at once, without their code and their undos.
       description: It needs the role admin.
       operationId: terminateRun
       tags: [workflows]

@@ -40,7 +40,7 @@ export function runActions(page, run) {
   if (!may('write', keyspace)) return needs('A signal', 'write', keyspace);
   const repairs = [
     button(page, 'Retry', 'The code is replayed, and each failing step begins its next attempt now.', { verb: () => 'retry' }),
-    button(page, 'Terminate', 'The run ends at once. Neither its code nor its undos run.', { verb: () => 'terminate' }),
+    button(page, 'Terminate', 'The run and its awaited children end at once. No undo runs.', { verb: () => 'terminate' }),
   ];
   return html`<div class="row">
     ${button(page, 'Signal', 'The signal waits in the run until its code receives it.', {

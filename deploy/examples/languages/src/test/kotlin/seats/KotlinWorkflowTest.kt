@@ -53,4 +53,18 @@ class KotlinWorkflowTest {
             assertEquals(RunInfo.Phase.STUCK, cluster.await(run.info()).phase())
         }
     }
+
+    @Test
+    fun aCancellationWaitsForTheEndOfAFinallyBlock() {
+        val type = WorkflowType.of("pass", Pass::class.java, Paid::class.java) { flow, pass ->
+            try { flow.sleep("work", Duration.ofDays(pass.months.toLong())) } finally { flow.sleep("cleanup", Duration.ofDays(1)) }
+            Paid()
+        }.modules(kotlinModule())
+        start(type).use { cluster ->
+            val runs = listOf(0, 1).map { days -> cluster.workflow(type, "r$days").also { cluster.await(it.start(Pass("ann", days))) } }
+            runs.forEach { cluster.await(it.cancel()) }
+            cluster.skip(Duration.ofDays(3))
+            assertEquals(listOf(RunInfo.Phase.COMPLETED, RunInfo.Phase.CANCELLED), runs.map { cluster.await(it.info()).phase() })
+        }
+    }
 }

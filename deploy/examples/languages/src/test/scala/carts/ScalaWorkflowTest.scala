@@ -3,7 +3,7 @@ package carts
 import com.fasterxml.jackson.module.scala.DefaultScalaModule
 import folkmoot.entity.Activity
 import folkmoot.testkit.EntityCluster
-import folkmoot.workflow.{StepRejected, WorkflowType}
+import folkmoot.workflow.{RunInfo, StepRejected, WorkflowType}
 import java.time.Duration
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Test
@@ -35,6 +35,24 @@ class ScalaWorkflowTest {
       cluster.skip(Duration.ofDays(15))
       assertEquals(Delivered(List("ANN", "ANN")), cluster.await(run.result(Duration.ofSeconds(30))))
       cluster.verify()
+    }
+  }
+
+  @Test
+  def aCancellationWaitsForTheEndOfAFinallyBlock(): Unit = {
+    val cleaning = WorkflowType.of[Integer, String]("cleaning", classOf[Integer], classOf[String], (flow, days) => {
+      try flow.sleep("work", Duration.ofDays(days.longValue)) finally flow.sleep("cleanup", Duration.ofDays(1))
+      "done"
+    })
+    Using.resource(EntityCluster.of(3).workflows(cleaning).start()) { cluster =>
+      val runs = List(0, 1).map { days =>
+        val run = cluster.workflow(cleaning, s"r$days")
+        cluster.await(run.start(Integer.valueOf(days)))
+        cluster.await(run.cancel())
+        run
+      }
+      cluster.skip(Duration.ofDays(3))
+      assertEquals(List(RunInfo.Phase.COMPLETED, RunInfo.Phase.CANCELLED), runs.map(run => cluster.await(run.info()).phase()))
     }
   }
 }

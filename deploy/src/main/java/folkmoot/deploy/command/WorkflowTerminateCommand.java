@@ -4,7 +4,7 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import picocli.CommandLine.Command;
 
-@Command(name = "terminate", description = "Ends a run at once, without its code and its undos.")
+@Command(name = "terminate", description = "Ends a run and its awaited children, without undos.")
 final class WorkflowTerminateCommand extends RunWriteCommand {
 
   WorkflowTerminateCommand(Dependencies dependencies) {

@@ -62,6 +62,8 @@ class WorkflowToolsIT {
           .signals(Approved.class);
   private static final WorkflowType<Instant, Void> REPORT =
       WorkflowType.of("report", Instant.class, Void.class, (_, _) -> null);
+  private static final WorkflowType<Integer, Void> COUNT =
+      WorkflowType.of("count", Integer.class, Void.class, (_, _) -> null);
 
   private static final AtomicInteger ENDLESS_REPLAYS = new AtomicInteger();
   private static final WorkflowType<Boolean, String> ENDLESS =
@@ -94,7 +96,7 @@ class WorkflowToolsIT {
         EmbeddedNode.builder(folder.resolve("node"))
             .ports(FreePorts.next(), FreePorts.next())
             .timeout(PATIENCE)
-            .workflows(ORDER, REPORT, ENDLESS, PARENT)
+            .workflows(ORDER, REPORT, COUNT, ENDLESS, PARENT)
             .activities(
                 CHARGE
                     .with((_, card) -> {
@@ -115,7 +117,7 @@ class WorkflowToolsIT {
     moot(0, "keyspace create " + keyspace + " --content entities --partitions 2");
     KeyspaceClient created = node.client().keyspace(keyspace);
     // The client waits until an index is built, and moot does not.
-    for (WorkflowType<?, ?> type : List.of(ORDER, REPORT, ENDLESS, PARENT))
+    for (WorkflowType<?, ?> type : List.of(ORDER, REPORT, COUNT, ENDLESS, PARENT))
       Publishers.list(created.runs(type, RunInfo.Phase.STUCK)).join();
     return created;
   }
@@ -177,7 +179,11 @@ class WorkflowToolsIT {
     assertThat(http("PUT", run, "{'card':1}")).startsWith("400").contains("invalid_value");
     assertThat(http("PUT", run, "'" + "x".repeat(33 << 10) + "'"))
         .startsWith("413")
-        .contains("32768");
+        .contains("32000");
+    assertThat(http("PUT", run, "'" + "x".repeat(32_000) + "'"))
+        .startsWith("413")
+        .contains("32000");
+    assertThat(http("PUT", run, "")).startsWith("400").contains("missing");
     assertThat(http("PUT", run + "-large", "'" + "x".repeat(30 << 10) + "'")).startsWith("200");
     assertThat(http("PUT", "workflows/none/a", "1"))
         .startsWith("404")
@@ -204,6 +210,9 @@ class WorkflowToolsIT {
       assertThat(http("PUT", "schedules/yearly", wrong))
           .startsWith("400")
           .contains("invalid_schedule");
+    assertThat(http("PUT", "schedules/yearly", schedule.replace("report", "count")))
+        .startsWith("400")
+        .contains("does not fit Integer");
     assertThat(http("PUT", "schedules/yearly", schedule)).startsWith("200");
     assertThat(http("GET", "schedules/yearly", "")).contains("'cron':'0 2 1 1 *'", "'next':");
     assertThat(moot(0, "workflow schedules web")).contains("yearly", "01-01T01:00:00Z");

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
@@ -64,7 +66,28 @@ record RunRef<I, R>(
 
   @Override
   public CompletableFuture<R> result(Duration timeout) {
-    return entity.await(run -> run.phase().hasEnded(), timeout).thenApply(this::resultOf);
+    AtomicReference<Run> last = new AtomicReference<>();
+    return entity
+        .await(
+            run -> {
+              last.set(run);
+              return run.phase().hasEnded();
+            },
+            timeout)
+        .exceptionallyCompose(failed -> {
+          Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
+          return CompletableFuture.failedFuture(
+              cause instanceof FolkmootException ours && ours.code().equals("timeout")
+                  ? notEnded(last.get(), timeout)
+                  : cause);
+        })
+        .thenApply(this::resultOf);
+  }
+
+  private FolkmootException notEnded(Run last, Duration timeout) {
+    String seen = last == null ? "no such run was found" : new RunView(type, id, last).toString();
+    return FolkmootException.refused(
+        "timeout", "The run has not ended within " + timeout + ": " + seen, null);
   }
 
   private R resultOf(Run ended) {

@@ -37,7 +37,8 @@ public interface WorkflowContext {
 
   /**
    * Adds an undo. The undos run in reverse if a failure or a cancellation leaves the run, or the
-   * round of a loop in which they were added. A round that ends normally drops its undos.
+   * round of a loop in which they were added. A round that ends normally drops its undos. This call
+   * records nothing, so newer code changes the undos of open runs.
    */
   <I> void onFailure(Activity<I, ?> activity, I input);
 
@@ -54,8 +55,9 @@ public interface WorkflowContext {
   <T> Optional<T> receive(Class<T> signal, Duration timeout);
 
   /**
-   * Runs a branch for each item, and returns their results in order. A branch uses this context. If
-   * some fail, it throws the failure of the first of them when all have ended.
+   * Runs a branch for each item, and returns their results in order. A branch uses this context,
+   * and must change nothing that another one reads. If some fail, it throws the failure of the
+   * first of them when all have ended.
    */
   <T, R> List<R> parallel(List<T> items, Function<? super T, ? extends R> branch);
 

@@ -21,7 +21,7 @@ public interface WorkflowRef<I, R> {
 
   /**
    * Stores a signal, which waits in the run until its code receives it. It fails with {@code
-   * run_ended} after the end, and with {@code too_many_signals} if 32 KiB of them wait.
+   * run_ended} after the end, and with {@code too_many_signals} if 32000 bytes of them wait.
    */
   CompletableFuture<Void> signal(Object signal);
 

@@ -26,9 +26,9 @@ import folkmoot.gateway.routes.common.ServerSpans;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.gateway.routes.services.LockRoute;
 import folkmoot.protocol.Format;
-import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
+import folkmoot.workflow.run.RunValues;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +101,7 @@ public final class RequestPipeline {
             settings,
             Math.max(settings.limits().maxValueBytes(), settings.limits().maxBatchBytes()));
     this.smallBodies = new BodyReader(system, settings, LockRoute.MAX_BODY_BYTES);
-    this.inputsOfRuns = new BodyReader(system, settings, EntityLimits.MESSAGE_BYTES);
+    this.inputsOfRuns = new BodyReader(system, settings, RunValues.MOST_BYTES);
     this.importBodies = new BodyReader(system, settings, ImportRoute.MAX_BODY_BYTES);
     this.systemBodies = new BodyReader(system, settings, KeyspaceRoute.MOST_BYTES);
     this.input = new HttpInput(backends.heap());

@@ -17,6 +17,8 @@ import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.workflow.run.Run;
+import folkmoot.workflow.run.RunHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -86,14 +88,7 @@ final class ActivityCode<I, R> {
               Instant.ofEpochMilli(origin.deadlineMillis()),
               origin.typeVersion());
       R result = worker.code().run(attempt, input(type, origin.typeVersion(), request.body()));
-      byte[] json =
-          BoundedJson.writeFaithfully(
-              result,
-              worker.activity().resultClass(),
-              EntityLimits.MESSAGE_BYTES,
-              "The result of the " + worker.activity() + " for an entity",
-              type);
-      return new CallResult.Succeeded(Optional.of(new String(json, StandardCharsets.UTF_8)));
+      return stored(type, result);
     } catch (Throwable failed) {
       boolean isWrapped =
           failed instanceof CompletionException || failed instanceof ExecutionException;
@@ -111,6 +106,26 @@ final class ActivityCode<I, R> {
           CallResult.Cause.ERROR, EntityCode.brief(EntityCode.describe(failed)), Duration.ZERO);
     } finally {
       LogContext.leave();
+    }
+  }
+
+  private CallResult stored(EntityType<?, ?, ?> type, R result) {
+    try {
+      byte[] json =
+          BoundedJson.writeFaithfully(
+              result,
+              worker.activity().resultClass(),
+              EntityLimits.MESSAGE_BYTES,
+              "The result of the " + worker.activity() + " for an entity",
+              type);
+      return new CallResult.Succeeded(Optional.of(new String(json, StandardCharsets.UTF_8)));
+    } catch (LimitExceeded unfit) {
+      if (!Run.isStateOf(type)) throw unfit;
+      return new CallResult.Rejected(
+          RunHost.UNUSABLE_RESULT,
+          false,
+          Receipt.REJECTED,
+          Optional.of(withinLimit(unfit.getMessage())));
     }
   }
 

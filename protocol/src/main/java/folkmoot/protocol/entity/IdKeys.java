@@ -12,8 +12,11 @@ import java.util.HexFormat;
  * id. The first one chooses the partition, so a split finds their owner.
  */
 public final class IdKeys {
-  /** Such a key stays for so long after its entity. */
+  /** Such a key stays for so long after an erasure. */
   public static final Duration KEPT = Duration.ofDays(30);
+
+  /** A count stays for so long after a deletion, since an id may be used again each year. */
+  public static final Duration KEPT_AFTER_DELETION = Duration.ofDays(400);
 
   private static final int HASH_CHARS = 16;
 

@@ -35,8 +35,9 @@ public interface NonceRule {
   }
 
   /** Returns the step that ends a count, when its entity has lost its record. */
-  default Step afterDeletion(EntityId entity) {
-    return new Step.Extend(IdKeys.requests(entity), IdKeys.KEPT.toMillis());
+  default Step afterDeletion(EntityId entity, boolean isErased) {
+    return new Step.Extend(
+        IdKeys.requests(entity), (isErased ? IdKeys.KEPT : IdKeys.KEPT_AFTER_DELETION).toMillis());
   }
 
   /**

@@ -268,8 +268,9 @@ public final class TurnBuilder {
       all.add(requests.orElseThrow().write());
     }
     // This step stores nothing if there is no count, so it needs no newer format.
-    if (isGone(present) && (hasCounted || !isGone(before)))
-      all.add(nonceRule.afterDeletion(entity));
+    boolean erases = present.isErased() && !before.isErased();
+    if (isGone(present) && (hasCounted || erases || !isGone(before)))
+      all.add(nonceRule.afterDeletion(entity, present.isErased()));
     appends.forEach((stream, some) -> all.add(new Step.Append(stream, some)));
     return new Turn(
         entity,

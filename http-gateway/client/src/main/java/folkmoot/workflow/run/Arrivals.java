@@ -25,18 +25,22 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
    */
   boolean take(RunCommand command) {
     return switch (command) {
-      case RunCommand.StartRun start ->
-          start(valid(start.input(), type.inputClass(), "The input"), null);
+      case RunCommand.StartRun start -> start(inputOfClient(start.input()), null);
+      case RunCommand.CheckInput check -> {
+        inputOfClient(check.input());
+        yield false;
+      }
       case RunCommand.StartChild start ->
           start(valid(start.input(), type.inputClass(), "The input"), start.parent());
       case RunCommand.SignalRun signal -> signal(signal);
       case RunCommand.CancelRun _ -> draft.phase != RunInfo.Phase.CANCELLED && cancel();
       case RunCommand.CancelChild cancel -> isOpen() && isChildOf(cancel.ticket()) && cancel();
+      case RunCommand.TerminateChild end -> isOpen() && isChildOf(end.ticket()) && terminate();
       case RunCommand.Answered answered ->
           openCall(answered.ticket()).filter(this::answer).isPresent();
       case RunCommand.ChildEnded ended ->
           openCall(ended.ticket()).map(call -> endChild(call, ended)).isPresent();
-      case RunCommand.Wake _ -> draft.phase != null;
+      case RunCommand.Wake _ -> wake();
       case RunCommand.RetryRun _ -> retry();
       case RunCommand.RewindRun rewind -> rewind(rewind.path());
       case RunCommand.ResolveStep resolve -> resolve(resolve);
@@ -52,8 +56,19 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
     try {
       return values().ofClient(Json.orNull(json), as, what);
     } catch (IllegalArgumentException unfit) {
-      throw new RunRefusal(Reason.INVALID_VALUE, unfit.getMessage());
+      throw new RunRefusal(
+          unfit instanceof RunValues.TooLarge ? Reason.TOO_LARGE : Reason.INVALID_VALUE,
+          unfit.getMessage());
     }
+  }
+
+  /** A request whose body was forgotten must not take the id. */
+  private Json inputOfClient(Json json) {
+    if (Json.orNull(json).isNull() && type.inputClass() != Void.class)
+      throw new RunRefusal(
+          Reason.INVALID_VALUE,
+          "The input is missing: " + type + " takes " + type.inputClass().getSimpleName());
+    return valid(json, type.inputClass(), "The input");
   }
 
   private boolean isOpen() {
@@ -139,7 +154,10 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
       }
       case REJECTED ->
           draft.end(
-              call, End.REJECTED, answer.reason(), RunValues.plain(textOfRejection(call, answer)));
+              call,
+              answer.reason().equals(RunHost.UNUSABLE_RESULT) ? End.ABANDONED : End.REJECTED,
+              answer.reason(),
+              RunValues.plain(textOfRejection(call, answer)));
       // Only an operator ends a step without a deadline, which must not look like a refusal.
       case UNKNOWN ->
           draft.end(
@@ -188,23 +206,31 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
     List<Entry> dropped = draft.run().from(String.valueOf(path));
     if (dropped.isEmpty())
       throw new RunRefusal(Reason.NO_SUCH_STEP, "The journal has no entry at this path");
+    Kind first = draft.journal.get(path).kind();
+    dropped.forEach(entry -> requireDroppable(entry, first));
     List<Run.Signal> received = new ArrayList<>();
     for (Entry entry : dropped) {
-      if (entry.waits() && entry.kind().isStep())
-        throw new RunRefusal(
-            Reason.STEP_OPEN,
-            "The step "
-                + entry.call()
-                + " at "
-                + entry.path()
-                + " is open: await or resolve it first");
-      if (entry.kind() == Kind.RECEIVE && entry.end() == End.SUCCEEDED)
-        received.add(new Run.Signal(entry.label(), entry.value(), entry.at()));
+      if (entry.hasSignal()) received.add(new Run.Signal(entry.label(), entry.value(), entry.at()));
       draft.journal.remove(entry.path());
     }
     received.sort(Comparator.comparingLong(Run.Signal::at));
     draft.signals.addAll(0, received);
     return noteRepair(path, "rewound");
+  }
+
+  private static void requireDroppable(Entry entry, Kind first) {
+    String call = entry.call() + " at " + entry.path();
+    if (entry.waits() && entry.kind().isStep())
+      throw new RunRefusal(
+          Reason.STEP_OPEN, "The step " + call + " is open: await or resolve it first");
+    if (entry.hasFoldedSignals())
+      throw new RunRefusal(
+          Reason.UNSAFE_REWIND,
+          "The finished rounds of the " + call + " have received signals, which would be lost");
+    if (entry.kind() == Kind.UNDO && entry.end() == End.SUCCEEDED && first != Kind.UNDO)
+      throw new RunRefusal(
+          Reason.UNSAFE_REWIND,
+          "The " + call + " has run, and the code would go on as if its step still held");
   }
 
   private boolean resolve(RunCommand.ResolveStep resolve) {
@@ -228,13 +254,33 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
 
   private boolean terminate() {
     requireOpen();
-    for (Entry call : List.copyOf(draft.journal.values()))
+    List<Entry> journal = List.copyOf(draft.journal.values());
+    for (Entry call : journal)
       if (call.waits() && call.kind().isActivity())
         draft.requests.add(new Request.EndStep(call.key(draft.origin())));
     Run.Problem why =
         new Run.Problem("terminated", "", "An operator has terminated the run", draft.version);
     draft.finish(RunInfo.Phase.CANCELLED, Json.NULL, why, type.keep());
+    terminateChildren(journal);
     return true;
+  }
+
+  private boolean wake() {
+    if (!isOpen() && !draft.journal.isEmpty())
+      terminateChildren(List.copyOf(draft.journal.values()));
+    return draft.phase != null;
+  }
+
+  /**
+   * Those for which this turn has no room stay in the journal, and the next turn is due at once.
+   */
+  private void terminateChildren(List<Entry> journal) {
+    List<Entry> children =
+        journal.stream().filter(call -> call.waits() && call.kind() == Kind.CHILD).toList();
+    draft.journal.clear();
+    children.stream().skip(Recorder.REQUESTS_OF_TURN).forEach(draft::put);
+    children.stream().limit(Recorder.REQUESTS_OF_TURN).forEach(draft::terminateChild);
+    draft.wakeMillis = draft.nowMillis + (draft.journal.isEmpty() ? type.keep().toMillis() : 0);
   }
 
   private boolean noteRepair(String path, String how) {

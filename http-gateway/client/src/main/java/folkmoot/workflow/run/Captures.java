@@ -9,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks what the functions of a loop capture. A finished round is never run again, so a change
- * that it has made to a captured object would be missing in each later replay.
+ * that it has made to a captured object would be missing in each later replay. A record may hold
+ * what could change, such as a list that Jackson has read, as long as no round changes that.
  */
 final class Captures {
   private static final Set<Class<?>> IMMUTABLE =
@@ -40,7 +42,8 @@ final class Captures {
           Activity.class,
           EntityType.class,
           WorkflowType.class,
-          Replay.class);
+          Replay.class,
+          RunRandom.class);
 
   /** A lambda and a function of Kotlin have a field for each value that they capture. */
   private static final ClassValue<List<Field>> FIELDS =
@@ -54,25 +57,58 @@ final class Captures {
         }
       };
 
-  private Captures() {}
+  private final String loop;
+  private final List<Object> functions;
+  private final List<Integer> fingerprint;
 
   /**
    * Checks the functions of a loop.
    *
    * @throws IllegalArgumentException if one captures something that can change
    */
-  static void requireImmutable(String loop, Object... functions) {
-    Stream.of(functions)
+  Captures(String loop, Object goesOn, Object round) {
+    this.loop = loop;
+    this.functions = List.of(goesOn, round);
+    functions.stream()
         .flatMap(Captures::mutableIn)
         .findFirst()
         .ifPresent(type -> {
-          throw new IllegalArgumentException(
-              "The loop "
-                  + loop
-                  + " captures a "
-                  + type.getTypeName()
-                  + ", which can change: make it a part of the state of the loop, or use a record");
+          throw refusal("captures a " + type.getTypeName() + ", which can change");
         });
+    this.fingerprint = fingerprint();
+  }
+
+  void requireUnchanged() {
+    if (!fingerprint.equals(fingerprint()))
+      throw refusal("has changed a part of a record that it captures");
+  }
+
+  private IllegalArgumentException refusal(String fault) {
+    return new IllegalArgumentException(
+        "The loop " + loop + " " + fault + ": keep what changes in the state of the loop");
+  }
+
+  private List<Integer> fingerprint() {
+    return functions.stream().flatMap(Captures::fingerprint).toList();
+  }
+
+  /** The hash of an atomic number or a StringBuilder ignores its content, but its text does not. */
+  private static Stream<Integer> fingerprint(Object value) {
+    if (value == null || value instanceof Enum || IMMUTABLE.contains(value.getClass()))
+      return Stream.empty();
+    if (!(value instanceof Record) && !isFunction(value.getClass()))
+      return Stream.of(Arrays.deepHashCode(new Object[] {value, value.toString()}));
+    return FIELDS.get(value.getClass()).stream()
+        .filter(Field::trySetAccessible)
+        .flatMap(field -> fingerprint(read(field, value)));
+  }
+
+  private static Object read(Field accessible, Object owner) {
+    try {
+      return accessible.get(owner);
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   private static Stream<Class<?>> mutableIn(Object value) {
@@ -88,13 +124,8 @@ final class Captures {
   }
 
   private static Stream<Class<?>> mutableIn(Object function, Field field) {
-    try {
-      if (field.trySetAccessible() && Modifier.isFinal(field.getModifiers()))
-        return mutableIn(field.get(function));
-    } catch (IllegalAccessException impossible) {
-      throw new IllegalStateException(impossible);
-    }
     if (!Modifier.isFinal(field.getModifiers())) return Stream.of(function.getClass());
+    if (field.trySetAccessible()) return mutableIn(read(field, function));
     return isImmutable(field.getType()) || field.getType() == WorkflowContext.class
         ? Stream.empty()
         : Stream.of(field.getType());

@@ -47,7 +47,14 @@ public final class Cron {
         int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
         // Sunday is both 0 and 7, as in MON-SUN.
         if (this == WEEKDAY && last == 0 && first > 0) last = most;
-        if (first > last || step < 1 || step > most) throw wrong(item);
+        if (first > last)
+          throw new IllegalArgumentException(
+              "The range "
+                  + item
+                  + " of the "
+                  + name().toLowerCase(Locale.ROOT)
+                  + " goes backwards: write two ranges, as in 22-23,0-2");
+        if (step < 1 || step > most) throw wrong(item);
         for (int value = first; value <= last; value += step) chosen.set(value);
       }
       return chosen;
@@ -90,11 +97,12 @@ public final class Cron {
    */
   public Cron(String expression, String zone) {
     String[] fields = expression.strip().split("\\s+", -1);
-    if (fields.length != Part.values().length || expression.length() > MOST_CHARACTERS)
+    if (expression.length() > MOST_CHARACTERS)
       throw new IllegalArgumentException(
-          "A cron expression has at most "
-              + MOST_CHARACTERS
-              + " characters in five fields: minute, hour, day, month and weekday, as in \"0 2 * * *\"");
+          "A cron expression has at most " + MOST_CHARACTERS + " characters");
+    if (fields.length != Part.values().length)
+      throw new IllegalArgumentException(
+          "A cron expression has five fields: minute, hour, day, month and weekday, as in \"0 2 * * *\"");
     Map<Part, String> texts = new EnumMap<>(Part.class);
     for (Part part : Part.values()) texts.put(part, fields[texts.size()]);
     texts.forEach((part, text) -> chosen.put(part, part.parse(text)));

@@ -129,7 +129,9 @@ final class Draft {
     // The history has each signal where it has arrived.
     Json shown = call.kind() == Entry.Kind.RECEIVE ? Json.NULL : value;
     history.add(new Happening(kind, call.path(), call.call(), shown, label));
-    return put(call.ended(end, isDue ? call.due() : nowMillis, label, value));
+    // No code reads what an undo returns.
+    Json kept = call.kind() == Entry.Kind.UNDO && end == Entry.End.SUCCEEDED ? Json.NULL : value;
+    return put(call.ended(end, isDue ? call.due() : nowMillis, label, kept));
   }
 
   /** Asks the child of an open call to end. */
@@ -141,6 +143,16 @@ final class Draft {
             new RunCommand.CancelChild(call.ticket()),
             Optional.empty()));
     put(call.withCancellation(true));
+  }
+
+  void terminateChild(Entry call) {
+    String[] child = call.name().split("/", 2);
+    requests.add(
+        Request.Message.of(
+            Hash.of(call.key(origin()).toString(), "terminate"),
+            Request.Target.ofAnyVersion(child[0], child[1]),
+            new RunCommand.TerminateChild(call.ticket()),
+            Optional.empty()));
   }
 
   /** Makes the run stuck. It has no timer then, since older code could not take that. */

@@ -16,7 +16,8 @@ import java.util.Objects;
  * @param due the end of a wait or a deadline, in milliseconds since 1970; 0 for none
  * @param end null while it is open
  * @param at when it has ended; of a loop, when its last round has
- * @param label the reason of a rejection, or the name of the class of a signal or a reply
+ * @param label the reason of a rejection, or the name of the class of a signal or a reply. A loop
+ *     has one if its finished rounds have received signals
  * @param value the result, the text of a failure, or the state of a loop
  * @param round the open round of a loop
  * @param cancelled true if a child was told of the cancellation, or a finished round has seen it
@@ -111,6 +112,18 @@ public record Entry(
   Entry withCancellation(boolean isKnown) {
     return new Entry(
         path, kind, name, hash, ticket, version, due, end, at, label, value, round, isKnown);
+  }
+
+  Entry withFoldedSignals() {
+    return ended(end, at, "signals", value);
+  }
+
+  boolean hasFoldedSignals() {
+    return kind == Kind.LOOP && !label.isEmpty();
+  }
+
+  boolean hasSignal() {
+    return kind == Kind.RECEIVE && end == End.SUCCEEDED;
   }
 
   /** Tells whether the run waits for it. */

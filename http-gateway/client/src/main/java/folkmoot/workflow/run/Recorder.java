@@ -26,11 +26,14 @@ final class Recorder {
   /** A run of this size begins nothing. The rest of its record is left for an answer. */
   static final int MOST_BYTES = 90 << 10;
 
+  /** A run that is too large must still be able to take a cancellation, and to run its undos. */
+  private static final int MOST_BYTES_IF_CANCELLED = 124 << 10;
+
   /** Further activities of a run wait until one of these has ended. */
   static final int MOST_OPEN_ACTIVITIES = 64;
 
   // A turn that reaches one of these limits lets the next one go on at once.
-  private static final int REQUESTS_OF_TURN = 32;
+  static final int REQUESTS_OF_TURN = 32;
   private static final int HISTORY_OF_TURN = 58;
   private static final int INPUT_BYTES_OF_TURN = 16 << 10;
   private static final int ROUNDS_OF_TURN = 100;
@@ -137,7 +140,8 @@ final class Recorder {
 
   /** Returns if the run and this turn have room for a new call with this input. */
   void admit(Entry call, Json input) {
-    if (bytes >= MOST_BYTES)
+    int mostBytes = draft.isCancelled ? MOST_BYTES_IF_CANCELLED : MOST_BYTES;
+    if (bytes >= mostBytes)
       throw stick(
           Problem.TOO_LARGE,
           call.path(),
@@ -146,7 +150,7 @@ final class Recorder {
               + " bytes in "
               + draft.journal.size()
               + " entries, and the limit is "
-              + MOST_BYTES
+              + mostBytes
               + ": use loop, or child for parts of the work");
     if (bytes >= MOST_BYTES / 2)
       warn("it has more than half of the " + MOST_BYTES + " bytes that a run may have: use loop");
@@ -182,10 +186,14 @@ final class Recorder {
   /** Drops the entries of a round that has ended, and stores its loop. */
   Entry fold(String prefix, Entry loop) {
     requireReached(prefix);
+    boolean hasSignals =
+        draft.journal.values().stream()
+            .anyMatch(entry ->
+                entry.path().startsWith(prefix) && (entry.hasSignal() || entry.hasFoldedSignals()));
     draft.journal.keySet().removeIf(path -> path.startsWith(prefix));
-    draft.put(loop);
+    Entry folded = draft.put(hasSignals ? loop.withFoldedSignals() : loop);
     bytes = draft.bytes();
     if (++rounds >= ROUNDS_OF_TURN) throw awaitNextTurn();
-    return loop;
+    return folded;
   }
 }

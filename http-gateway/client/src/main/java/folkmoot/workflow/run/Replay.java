@@ -15,11 +15,9 @@ import folkmoot.workflow.run.Run.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -250,7 +248,7 @@ final class Replay implements WorkflowContext {
 
   @Override
   public void sleepUntil(String name, Instant end) {
-    act(() -> steps.sleep(branch, checked(name), end.plusNanos(999_999).toEpochMilli()));
+    act(() -> steps.sleep(branch, checked(name), Steps.millisOf(end)));
   }
 
   @Override
@@ -339,7 +337,8 @@ final class Replay implements WorkflowContext {
     outer.hasSeenCancellation |= isCancelled;
     if (isCancelled) throw new RunCancelled();
     if (!failures.isEmpty()) throw failures.getFirst();
-    return Collections.unmodifiableList(results);
+    // Unlike List.copyOf, this takes null.
+    return results.stream().toList();
   }
 
   @Override
@@ -350,7 +349,7 @@ final class Replay implements WorkflowContext {
       Predicate<? super S> goesOn,
       UnaryOperator<S> round) {
     return call(() -> {
-      Captures.requireImmutable(name, goesOn, round);
+      Captures captures = new Captures(name, goesOn, round);
       Json state = stateOf(name, first, stateClass);
       Entry call = steps.next(branch, Kind.LOOP, checked(name), values.hash(state, stateClass));
       Entry loop = frame(call.inNextRound(state, 0));
@@ -365,14 +364,20 @@ final class Replay implements WorkflowContext {
                 present,
                 () ->
                     goesOn.test(before)
-                        ? Optional.of(nextState(name, round.apply(before), stateClass))
+                        ? Optional.of(endRound(name, round.apply(before), stateClass, captures))
                         : Optional.empty());
       }
     });
   }
 
-  private Json nextState(String loop, Object state, Class<?> stateClass) {
-    return recorder.isClosed() ? Json.NULL : call(() -> stateOf(loop, state, stateClass));
+  /** A cancellation is thrown here at the latest, since the round is about to drop its undos. */
+  private Json endRound(String loop, Object state, Class<?> stateClass, Captures captures) {
+    if (recorder.isClosed()) return Json.NULL;
+    return call(() -> {
+      captures.requireUnchanged();
+      steps.throwIfCancelled(branch);
+      return stateOf(loop, state, stateClass);
+    });
   }
 
   private Json stateOf(String loop, Object state, Class<?> stateClass) {
@@ -390,7 +395,8 @@ final class Replay implements WorkflowContext {
       Entry next =
           untilEnd(() -> withUndos(code))
               .map(state -> loop.inNextRound(state, round.nowMillis))
-              .orElseGet(() -> loop.ended(Entry.End.SUCCEEDED, round.nowMillis, "", loop.value()));
+              .orElseGet(() ->
+                  loop.ended(Entry.End.SUCCEEDED, round.nowMillis, loop.label(), loop.value()));
       return recorder.fold(round.prefix, next.withCancellation(round.hasSeenCancellation));
     } finally {
       branch = outer;
@@ -438,14 +444,6 @@ final class Replay implements WorkflowContext {
 
   @Override
   public RandomGenerator random() {
-    // Only for this class does Java specify how each kind of number follows from the bits.
-    return new Random(0) {
-      private static final long serialVersionUID = 1;
-
-      @Override
-      protected int next(int bits) {
-        return (int) (branch.draw(draft.origin()) >>> (Long.SIZE - bits));
-      }
-    };
+    return new RunRandom(() -> branch.draw(draft.origin()));
   }
 }

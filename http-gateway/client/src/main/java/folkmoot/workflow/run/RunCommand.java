@@ -23,6 +23,12 @@ public sealed interface RunCommand {
   /** Passes a cancellation on, if the run is the child of the call with this ticket. */
   record CancelChild(long ticket) implements Inner {}
 
+  /** Does the same with a termination. */
+  record TerminateChild(long ticket) implements Inner {}
+
+  /** Is refused if a run could not start with this input. It changes nothing. */
+  record CheckInput(Json input) implements Inner {}
+
   /** Carries the answer to the call with this ticket. */
   record Answered(long ticket) implements Inner, Schedule.Command {}
 
@@ -41,6 +47,6 @@ public sealed interface RunCommand {
   /** Ends a step with the result of an operator, or as rejected. */
   record ResolveStep(String path, boolean rejected, Json result) implements Inner {}
 
-  /** Ends the run at once. No code and no undo runs. */
+  /** Ends the run at once, and the children that it waits for. No code and no undo runs. */
   record TerminateRun() implements Inner {}
 }

@@ -78,9 +78,23 @@ public record RunHandler(WorkflowType<?, ?> type, Consumer<String> warnings)
             return Optional.empty();
           }
         };
-    return Replay.of(
-            type, id, new Draft(run, now.toEpochMilli(), type.version()), anywhere, _ -> {})
-        .run();
+    Draft next =
+        Replay.of(type, id, new Draft(run, now.toEpochMilli(), type.version()), anywhere, _ -> {});
+    if (next.phase == RunInfo.Phase.RUNNING)
+      for (Run.Signal signal : next.signals) faultOf(type, signal).ifPresent(next::stick);
+    return next.run();
+  }
+
+  /** Says why the code will not be able to receive a signal that waits. */
+  private static Optional<Problem> faultOf(WorkflowType<?, ?> type, Run.Signal signal) {
+    try {
+      Class<?> as = type.signalClasses().get(signal.name());
+      if (as != null) new RunValues(type.runs()).read(signal.value(), as);
+      return Optional.empty();
+    } catch (IllegalArgumentException unfit) {
+      String text = type + " cannot read a signal that waits. " + unfit.getMessage();
+      return Optional.of(new Problem(Problem.CHANGED_CODE, "", text, type.version()));
+    }
   }
 
   @Override
@@ -90,8 +104,10 @@ public record RunHandler(WorkflowType<?, ?> type, Consumer<String> warnings)
     try {
       if (!new Arrivals(type, arrived, context, host).take(command)) return Effect.reply(null);
       boolean isWake = command instanceof RunCommand.Wake;
-      if (isWake && run.phase().hasEnded() && arrived.nowMillis >= run.wake())
-        return Effect.delete(null);
+      if (isWake
+          && run.phase().hasEnded()
+          && run.journal().isEmpty()
+          && arrived.nowMillis >= run.wake()) return Effect.delete(null);
       Draft next = arrived.phase.hasEnded() ? arrived : replayed(context, arrived, command);
       requireUsable(command, run, next);
       // The command may be that of the timer, which is then gone.

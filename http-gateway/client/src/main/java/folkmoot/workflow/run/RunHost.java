@@ -4,6 +4,12 @@ import java.util.Optional;
 
 /** Has what a run needs beyond the context of a plain entity. The context of each host has both. */
 public interface RunHost {
+  /**
+   * A host rejects a step for this reason if it cannot store the result. The step has had its
+   * effect, so its run is stuck, and its worker is not called again and again.
+   */
+  String UNUSABLE_RESULT = "folkmoot:unusable_result";
+
   /** Has what a replay needs to know of the place where it runs. */
   interface Site {
     /** Returns by how much the true time may be later than the time of the host. */

@@ -16,9 +16,11 @@ public final class RunRefusal extends RuntimeException {
     RUN_ENDED(409),
     NO_SUCH_STEP(409),
     STEP_OPEN(409),
+    UNSAFE_REWIND(409),
     UNKNOWN_SIGNAL(400),
     INVALID_VALUE(400),
     INVALID_SCHEDULE(400),
+    TOO_LARGE(413),
     TOO_MANY_SIGNALS(429);
 
     private final int status;

@@ -18,7 +18,8 @@ import java.io.UncheckedIOException;
  * IllegalArgumentException} with the cause if a value does not fit.
  */
 public record RunValues(EntityType<?, ?, ?> type) {
-  static final int MOST_BYTES = 32 << 10;
+  /** A message has 32 KiB, and the rest of that names the signal or the parent of such a value. */
+  public static final int MOST_BYTES = 32_000;
 
   @FunctionalInterface
   private interface Mapping<T> {

@@ -43,9 +43,13 @@ public record RunView(WorkflowType<?, ?> type, String id, Run run) implements Ru
 
   @Override
   public <S> Optional<S> status(Class<S> statusClass) {
-    return run.status().isNull()
-        ? Optional.empty()
-        : Optional.of(new RunValues(type.runs()).readSkipping(run.status(), statusClass));
+    if (run.status().isNull()) return Optional.empty();
+    Class<?> declared = type.statusClass().orElse(statusClass);
+    Object status = new RunValues(type.runs()).readSkipping(run.status(), declared);
+    if (!statusClass.isInstance(status))
+      throw new IllegalArgumentException(
+          "The status is of " + status.getClass() + ", and not of " + statusClass);
+    return Optional.of(statusClass.cast(status));
   }
 
   @Override

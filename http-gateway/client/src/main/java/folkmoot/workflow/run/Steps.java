@@ -11,6 +11,7 @@ import folkmoot.workflow.run.Entry.End;
 import folkmoot.workflow.run.Entry.Kind;
 import folkmoot.workflow.run.Run.Problem;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,6 +20,9 @@ import java.util.function.Supplier;
 final class Steps {
   /** The engine of entities knows no longer one. */
   private static final Duration NO_DEADLINE = Duration.ofDays(36_500);
+
+  /** A longer wait ends here. */
+  private static final Instant LAST = Instant.parse("9999-12-31T00:00:00Z");
 
   private final WorkflowType<?, ?> type;
   private final String id;
@@ -63,7 +67,10 @@ final class Steps {
       throw recorder.stick(
           Problem.UNDO_REJECTED,
           entry.path(),
-          "The undo " + entry.name() + " was rejected: " + entry.label());
+          "The undo "
+              + entry.name()
+              + " was rejected, so retry it or resolve it as null: "
+              + entry.label());
     return result(
         branch,
         entry,
@@ -154,9 +161,15 @@ final class Steps {
 
   /** Returns the time that is so much later than this turn, and surely not less. */
   long after(Duration time) {
-    return time.isPositive()
-        ? Math.addExact(draft.nowMillis + site.doubtMillis(), time.plusNanos(999_999).toMillis())
-        : draft.nowMillis;
+    if (!time.isPositive()) return draft.nowMillis;
+    Instant now = Instant.ofEpochMilli(draft.nowMillis + site.doubtMillis());
+    return millisOf(time.compareTo(now.until(LAST)) < 0 ? now.plus(time) : LAST);
+  }
+
+  /** Rounds the end of a wait up to a millisecond. */
+  static long millisOf(Instant end) {
+    if (end.isBefore(Instant.EPOCH)) return 0;
+    return (end.isBefore(LAST) ? end : LAST).plusNanos(999_999).toEpochMilli();
   }
 
   void sleep(Branch branch, String name, long dueMillis) {
@@ -177,6 +190,8 @@ final class Steps {
           type + " does not declare " + wanted.getSimpleName() + " in signals(…)");
     Entry call = next(branch, Kind.RECEIVE, SealedTypes.simpleName(wanted), 0).until(dueMillis);
     Entry entered = enter(branch, call, Json.NULL, () -> {});
+    // Newer code that has no timeout could not go on after that of older code.
+    if (entered.waits() && dueMillis == 0) entered = draft.put(entered.until(0));
     Entry entry = entered.waits() ? take(branch, entered, wanted) : entered;
     if (entry.end() == End.TIMED_OUT && dueMillis == 0)
       throw recorder.changed(entry, "has no timeout for it");
@@ -202,7 +217,8 @@ final class Steps {
   }
 
   private Entry take(Branch branch, Entry open, Class<?> wanted) {
-    for (int place = 0; place < draft.signals.size() && !isCancellationDue(branch); place++) {
+    if (isCancellationDue(branch)) return afterWait(branch, open, End.TIMED_OUT);
+    for (int place = 0; place < draft.signals.size(); place++) {
       Run.Signal signal = draft.signals.get(place);
       if (signalClass(signal.name(), wanted).isEmpty()
           || (open.due() != 0 && signal.at() > open.due())) continue;
@@ -239,7 +255,16 @@ final class Steps {
   }
 
   private boolean isCancellationDue(Branch branch) {
-    return draft.isCancelled && !branch.hasSeenCancellation;
+    return draft.isCancelled && !branch.hasSeenCancellation && !FinallyBlocks.encloseCaller();
+  }
+
+  void throwIfCancelled(Branch branch) {
+    if (isCancellationDue(branch)) throw cancellation(branch);
+  }
+
+  private static RunCancelled cancellation(Branch branch) {
+    branch.hasSeenCancellation = true;
+    return new RunCancelled();
   }
 
   /** Returns what a call has given, or throws what it has ended with. It unwinds if it is open. */
@@ -254,11 +279,11 @@ final class Steps {
           throw recorder.stick(
               Problem.NO_RESULT,
               entry.path(),
-              "The attempts at " + entry.name() + " were ended: resolve the step, or retry it");
-      case CANCELLED -> {
-        branch.hasSeenCancellation = true;
-        throw new RunCancelled();
-      }
+              "The step "
+                  + entry.name()
+                  + " has no result, so resolve it or retry it: "
+                  + RunValues.text(entry.value()));
+      case CANCELLED -> throw cancellation(branch);
     };
   }
 

@@ -37,6 +37,7 @@ class CronTest {
         "60 * * * *; UTC; minute",
         "*/0 * * * *; UTC; minute",
         "0 5-2 * * *; UTC; hour",
+        "0 0 * * FRI-MON; UTC; backwards",
         "0 0 L * *; UTC; day",
         "0 0 1, * *; UTC; day",
         "0 0 ? * MON; UTC; day",

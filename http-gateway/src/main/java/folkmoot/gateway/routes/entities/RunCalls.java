@@ -14,13 +14,13 @@ import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.entity.EntityId;
-import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.workflow.run.Run;
 import folkmoot.workflow.run.RunCommand;
 import folkmoot.workflow.run.RunRefusal;
+import folkmoot.workflow.run.RunValues;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.Collection;
@@ -67,7 +67,7 @@ record RunCalls(RouteDependencies shared, EntityRoute entities, RequestInfo requ
 
   /** Returns a body that is one JSON value, or else the given text if it is empty. */
   byte[] json(Body body, String what, String ifEmpty) throws BadRequest {
-    byte[] sent = body.bytes(EntityLimits.MESSAGE_BYTES, what);
+    byte[] sent = body.bytes(RunValues.MOST_BYTES, what);
     byte[] json = sent.length == 0 ? ifEmpty.getBytes(UTF_8) : sent;
     EntityRoute.requireJson(json, shared.settings().limits());
     return json;

@@ -7,7 +7,9 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.workflow.run.RunCommand;
 import folkmoot.workflow.run.Schedule;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,12 @@ record ScheduleRoute(RunCalls calls) {
             .field("cron", RunCalls.text(fields, "cron"))
             .field("zone", RunCalls.text(fields, "zone"))
             .field("type", type);
-    return calls.command(schedule, Schedule.SetSchedule.class, command);
+    // Only the code of the type knows whether it takes an instant.
+    return calls.command(
+        EntityRoute.entity(type, schedule.id()),
+        RunCommand.CheckInput.class,
+        new JsonWriter(40).field("input", Instant.EPOCH.toString()),
+        _ -> calls.command(schedule, Schedule.SetSchedule.class, command));
   }
 
   private CompletionStage<HttpResponse> show(EntityId schedule, HttpResponse found)

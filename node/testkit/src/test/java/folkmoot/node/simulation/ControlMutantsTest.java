@@ -465,7 +465,7 @@ class ControlMutantsTest {
             "an erasure deletes the count of requests",
             new NonceRule() {
               @Override
-              public Step afterDeletion(EntityId entity) {
+              public Step afterDeletion(EntityId entity, boolean isErased) {
                 return new Step.Delete(IdKeys.requests(entity));
               }
             }));

@@ -84,7 +84,7 @@ class CallsTest extends Flows {
         .hasMessageContaining("Go, Stop");
     assertThat(failure(cluster.workflow(type, "big").start("x".repeat(40_000))))
         .returns("too_large", FolkmootException::code)
-        .hasMessageContaining("32768");
+        .hasMessageContaining("32000");
 
     cluster.await(run.signal(new Stop(), "key"));
     cluster.await(run.signal(new Stop(), "key"));
@@ -339,6 +339,10 @@ class CallsTest extends Flows {
 
     assertThat(result(start(type, "r"))).isEqualTo("IN");
     assertThat(effects()).containsExactly("in", "in");
+    cluster.skip(Duration.ofDays(200));
+    cluster.skip(Duration.ofDays(166));
+    assertThat(result(start(type, "r"))).isEqualTo("IN");
+    assertThat(effects()).containsExactly("in", "in", "in");
   }
 
   @Test

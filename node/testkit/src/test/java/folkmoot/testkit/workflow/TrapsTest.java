@@ -357,7 +357,7 @@ class TrapsTest extends Flows {
 
   @Test
   void aRunThatIsTooLargeBeginsNothingAndLosesNothing() {
-    String large = "x".repeat(32_760);
+    String large = "x".repeat(31_990);
     var run =
         startUnchecked(
             type((flow, _) -> {
@@ -367,6 +367,10 @@ class TrapsTest extends Flows {
     assertThat(stuck(run, "too_large").text()).contains("92160");
     assertThat(effects()).hasSize(3);
     assertThat(cluster.parked()).isEmpty();
+    cluster.await(run.signal(new Go(1)));
+    int taken = 1;
+    while (!cluster.await(run.signal(new Go(1)).handle((_, failed) -> failed != null))) taken++;
+    assertThat(taken).isLessThan(20);
     assertThat(failure(run.signal(new Go(1))).status()).isEqualTo(429);
   }
 
@@ -380,7 +384,7 @@ class TrapsTest extends Flows {
     assertThat(taken).isGreaterThan(400);
     assertThat(failure(run.signal(new Go(0))))
         .returns("too_many_signals", FolkmootException::code)
-        .hasMessageContaining("32768");
+        .hasMessageContaining("32000");
     cluster.await(run.signal(new Stop()));
     assertThat(result(run)).isEqualTo("Stop[]");
   }
