@@ -220,7 +220,9 @@ class BootstrapTest {
     c.crash();
     c.disk = first;
     c.start();
-    assertThat(c.await(Bootstrap.NotTheDisk.class).reason()).contains(third.diskId());
+    // A hello that b has sent before it knew of the third disk may still be under way.
+    assertThat(c.await(Bootstrap.NotTheDisk.class).reason())
+        .containsAnyOf(third.diskId(), second.of("c").orElseThrow());
   }
 
   @Test
