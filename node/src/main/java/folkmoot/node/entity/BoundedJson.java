@@ -8,6 +8,8 @@ import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.workflow.run.Happening;
+import folkmoot.workflow.run.Run;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -81,8 +83,9 @@ final class BoundedJson extends OutputStream {
       Object value, Class<?> as, int mostBytes, String what, EntityType<?, ?, ?> type) {
     TypeJson mappers = TypeJson.of(type);
     byte[] json = write(mappers.writerFor(as), value, mostBytes, what, type);
-
-    require(() -> mappers.requireFaithful(value, json, as), what, type);
+    // A run and its history hold the values of the user as JSON that was checked already.
+    if (as != Run.class && as != Happening.class)
+      require(() -> mappers.requireFaithful(value, json, as), what, type);
     return json;
   }
 

@@ -10,12 +10,14 @@ import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.saga.Attempts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -67,10 +69,16 @@ final class CallAttempt {
    * Says what is attempted.
    *
    * @param key of the stored call
+   * @param recordKey of the entity that has given the call a name, if that is known already
    * @param earlier attempts of this node
    * @param isRetry true if it must yield to first attempts
    */
-  record Task(EntityScheduler.Subject subject, String key, Attempts earlier, boolean isRetry) {}
+  record Task(
+      EntityScheduler.Subject subject,
+      String key,
+      Optional<String> recordKey,
+      Attempts earlier,
+      boolean isRetry) {}
 
   static final String PARTITION = "its partition";
 
@@ -109,11 +117,10 @@ final class CallAttempt {
   }
 
   private Behavior<Command> read() {
-    node.store()
-        .read(
-            task.subject().group(),
-            List.of(EntityKeys.PAUSED, task.key(), EntityKeys.SUSPENDED),
-            reply -> self.tell(new Read(reply.value())));
+    List<String> keys =
+        new ArrayList<>(List.of(EntityKeys.PAUSED, task.key(), EntityKeys.SUSPENDED));
+    task.recordKey().ifPresent(keys::add);
+    read(keys, values -> self.tell(new Read(values)));
     return Behaviors.receive(Command.class)
         .onMessage(Read.class, this::onRead)
         .onMessage(Told.class, told -> onResult(told.result()))
@@ -125,6 +132,15 @@ final class CallAttempt {
         .onMessage(Stop.class, stop -> end(new Result.Gone()))
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
+  }
+
+  /** PBFT cannot read many keys at once. */
+  private void read(List<String> keys, Consumer<Optional<List<EntityStore.Value>>> onValues) {
+    String group = task.subject().group();
+    Consumer<EntityStore.Reply<List<EntityStore.Value>>> onReply =
+        reply -> onValues.accept(reply.value().filter(values -> values.size() == keys.size()));
+    if (node.hosts().mayLie(group)) node.store().read(group, keys, onReply);
+    else node.store().readMany(group, keys, EntityLimits.TURN_BYTES, true, onReply);
   }
 
   private Behavior<Command> onStopped() {
@@ -153,7 +169,10 @@ final class CallAttempt {
           new Result.NotSent(code, EntityNode.POLL, Optional.of(call.target() + " needs " + code)));
     }
     if (left().isZero()) return onDeadline();
-    return call.name().isPresent() ? checkCall() : send();
+    if (call.name().isEmpty()) return send();
+    return task.recordKey().isPresent()
+        ? onChecked(new Checked(Optional.of(List.of(value, read.values().get().getLast()))))
+        : checkCall();
   }
 
   private Behavior<Command> onChecked(Checked checked) {
@@ -227,13 +246,11 @@ final class CallAttempt {
    * may have cancelled it.
    */
   private Behavior<Command> checkCall() {
-    node.store()
-        .read(
-            task.subject().group(),
-            call.name().isPresent()
-                ? List.of(task.key(), EntityKeys.record(due.message().to()))
-                : List.of(task.key()),
-            reply -> self.tell(new Checked(reply.value())));
+    read(
+        call.name().isPresent()
+            ? List.of(task.key(), EntityKeys.record(due.message().to()))
+            : List.of(task.key()),
+        values -> self.tell(new Checked(values)));
     return checkLater();
   }
 

@@ -3,6 +3,7 @@ package folkmoot.node.entity;
 import folkmoot.protocol.call.Backoff;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.heap.HeapAccount;
@@ -134,6 +135,8 @@ final class CallQueue {
     if (call.name().isPresent()) {
       tags.put(open, tagOf(StoredEntity.Answers.of(call)));
       named.put(tags.get(open), open);
+      if (lane.size <= ALWAYS_KEPT)
+        open.recordKey = Optional.of(EntityKeys.record(due.message().to()));
       share.add(OpenCall.HEAP_BYTES);
     }
     return true;

@@ -63,6 +63,7 @@ final class CallSender {
         new CallAttempt.Task(
             subject,
             StreamKeys.event(EntityKeys.calls(subject.type()), call.number),
+            call.recordKey,
             new Attempts(call.failures, call.lastError, false),
             call.line == call.line.lane.retries);
     attempts.put(

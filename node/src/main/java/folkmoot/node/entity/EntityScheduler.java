@@ -320,6 +320,8 @@ final class EntityScheduler {
 
   /** A pass ends before the next one begins, so commands that cannot run starve no later ones. */
   private void scan() {
+    // A leader has applied the write that woke it, unless it has only just taken over.
+    boolean isFresh = (isWoken || hasMore) && (wantsRestart || !node.leads(subject.group()));
     if (wantsRestart && !hasMore) {
       wantsRestart = false;
       if (calls.isShort()) cursor = Optional.empty();
@@ -340,7 +342,7 @@ final class EntityScheduler {
                 .queue()
                 .range(
                     subject.type(), cursor, room(), node.clock().wallMillis() + HORIZON.toMillis()),
-            isWoken || hasMore,
+            isFresh,
             page -> self.tell(new Scanned(page)));
     isScanning = true;
     isWoken = false;

@@ -1,5 +1,7 @@
 package folkmoot.node.entity;
 
+import java.util.Optional;
+
 /** Tracks a stored call at its host. It omits the body, since many calls may wait for long. */
 final class OpenCall {
   enum Stage {
@@ -28,6 +30,9 @@ final class OpenCall {
 
   /** Its entity may have cancelled it since its last attempt began. */
   boolean mayBeCancelled;
+
+  /** The key of its entity's record if it has a name, unless many calls wait. */
+  Optional<String> recordKey = Optional.empty();
 
   int failures;
   String lastError = "";
