@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import folkmoot.entity.EntityType;
 import folkmoot.workflow.RunInfo;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -36,6 +37,8 @@ public record Run(
     Json result) {
   /** By this index a node without the code tells that a type is one of workflows. */
   public static final String PHASE_INDEX = "workflow-phase";
+
+  private static final byte[] RUNNING = "{\"phase\":\"RUNNING\"".getBytes(UTF_8);
 
   static final Run NONE =
       new Run(null, null, null, null, 0, 0, null, null, null, false, 0, null, null);
@@ -92,6 +95,11 @@ public record Run(
   /** Tells whether the entities of a type are runs. */
   public static boolean isStateOf(EntityType<?, ?, ?> type) {
     return type.stateClass() == Run.class;
+  }
+
+  /** Tells the phase from a stored state without parsing it, since that is its first field. */
+  public static boolean isRunning(byte[] state) {
+    return Arrays.mismatch(state, RUNNING) == RUNNING.length;
   }
 
   /** Returns the value that the index of phases has for one. */

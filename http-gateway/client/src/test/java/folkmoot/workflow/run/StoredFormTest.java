@@ -32,6 +32,15 @@ class StoredFormTest {
         .hasToString("b369e9b8120fd9423a2c7beb6a34a532");
   }
 
+  @Test
+  void theFirstBytesTellWhetherARunIsRunning() {
+    Draft draft = new Draft(Run.NONE, 1, 1);
+    draft.start("origin", Json.NULL, null);
+    assertThat(Run.isRunning(RunValues.plain(draft.run()).bytes())).isTrue();
+    draft.stick(new Run.Problem("reason", "", "", 1));
+    assertThat(Run.isRunning(RunValues.plain(draft.run()).bytes())).isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

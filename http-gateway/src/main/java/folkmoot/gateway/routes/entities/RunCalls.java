@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.entities;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.entity.json.TypeJson;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -13,10 +14,16 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.workflow.run.Run;
 import folkmoot.workflow.run.RunCommand;
 import folkmoot.workflow.run.RunRefusal;
@@ -138,6 +145,21 @@ record RunCalls(RouteDependencies shared, EntityRoute entities, RequestInfo requ
     Continuation<RequestInfo> serving =
         same -> entities.serve(same, new Body.Whole(new byte[0]), rest);
     return serving.respond(step, request, shared.responses());
+  }
+
+  /** Asks the nearest copy, which costs little. It may lag, so this is only a hint. */
+  CompletionStage<Boolean> seemsToRun(EntityId run, RequestOptions options) {
+    return shared
+        .submitter()
+        .submit(
+            EntityRoute.groupOf(request, run),
+            new Operation.Read(EntityKeys.record(run), ReadLevel.EVENTUAL, 0),
+            options)
+        .thenApply(answer ->
+            answer.clientReply().orElse(null) instanceof ClientReply.Found found
+                && Stored.read(() -> StoredEntity.decode(found.value()))
+                    .filter(stored -> Run.isRunning(stored.state()))
+                    .isPresent());
   }
 
   static String escaped(String text) {

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -175,7 +177,20 @@ record RunRoute(RunCalls calls, KeyPoller poller) {
   }
 
   private Optional<CompletionStage<HttpResponse>> awaitEnd(EntityId run, Duration wait) {
-    return poller.repeat(calls.request(), wait, () -> read(run), RunRoute::isAtRest);
+    RequestOptions options = RequestOptions.of(calls.shared().settings().waits().leaderWait());
+    Supplier<CompletionStage<Optional<HttpResponse>>> look =
+        () ->
+            calls
+                .seemsToRun(run, options)
+                .thenCompose(runs ->
+                    runs
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : read(run).thenApply(Optional::of));
+    return poller
+        .repeat(calls.request(), wait, look, found -> found.filter(RunRoute::isAtRest).isPresent())
+        .map(last ->
+            last.thenCompose(found ->
+                found.isPresent() ? CompletableFuture.completedFuture(found.get()) : read(run)));
   }
 
   /** Tells whether a read has failed, or its run has ended or is stuck. */

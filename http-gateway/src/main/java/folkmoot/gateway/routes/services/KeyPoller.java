@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -27,6 +28,11 @@ public final class KeyPoller {
   private static final long FIRST_PAUSE_MILLIS = 20;
 
   private static final long LONGEST_PAUSE_MILLIS = 200;
+
+  /** A repeated read pauses for this part of the time that it has waited, within these bounds. */
+  private static final long PAUSES_IN_WAIT = 6;
+
+  private static final long SHORTEST_PAUSE_MILLIS = 3;
 
   private final ActorSystem<?> system;
   private final Supplier<Optional<String>> leaving;
@@ -61,25 +67,31 @@ public final class KeyPoller {
       Supplier<CompletionStage<T>> read,
       Predicate<T> isAwaited) {
     if (!places.tryAcquire()) return Optional.empty();
-    long endNanos = System.nanoTime() + wait.toNanos();
+    long startNanos = System.nanoTime();
     Predicate<T> isLast =
         answer ->
             isAwaited.test(answer)
-                || System.nanoTime() - endNanos >= 0
+                || System.nanoTime() - startNanos >= wait.toNanos()
                 || request.isClosed().getAsBoolean()
                 || leaving.get().isPresent();
-    return Optional.of(
-        repeat(read, isLast, FIRST_PAUSE_MILLIS).whenComplete((_, _) -> places.release()));
+    return Optional.of(repeat(read, isLast, startNanos).whenComplete((_, _) -> places.release()));
   }
 
+  /** The ticks of Pekko's scheduler are longer than the first pauses. */
   private <T> CompletionStage<T> repeat(
-      Supplier<CompletionStage<T>> read, Predicate<T> isLast, long pauseMillis) {
-    return pause(pauseMillis)
-        .thenCompose(_ -> read.get())
+      Supplier<CompletionStage<T>> read, Predicate<T> isLast, long startNanos) {
+    long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    long pauseMillis =
+        Math.clamp(waitedMillis / PAUSES_IN_WAIT, SHORTEST_PAUSE_MILLIS, LONGEST_PAUSE_MILLIS);
+    return CompletableFuture.supplyAsync(
+            read,
+            CompletableFuture.delayedExecutor(
+                pauseMillis, TimeUnit.MILLISECONDS, system.executionContext()))
+        .thenCompose(asked -> asked)
         .thenCompose(answer ->
             isLast.test(answer)
                 ? CompletableFuture.completedFuture(answer)
-                : repeat(read, isLast, longer(pauseMillis)));
+                : repeat(read, isLast, startNanos));
   }
 
   private static long longer(long pauseMillis) {
