@@ -9,6 +9,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
@@ -17,6 +18,7 @@ import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,14 +28,24 @@ import java.util.TreeMap;
 /**
  * Tells whether the code of a workflow is in a {@code finally} block, which a cancellation must not
  * cut short. Only the class file shows that: a compiler makes the block a handler that throws its
- * exception again, and puts a copy of it after each range that the handler protects. The closing of
- * a resource has the same form.
+ * exception again, and puts a copy of it wherever the code leaves the protected range. The closing
+ * of a resource has the same form.
  */
 final class FinallyBlocks {
   private record Call(int offset, int line, String method) {}
 
   /** Has the calls of one method by their offsets, and those among them that clean up. */
   private record Calls(NavigableMap<Integer, Call> all, Set<Call> cleaning) {
+    /** Adds the calls from an offset on, as far as they are those of a block. */
+    void addCopy(List<Call> block, int offset) {
+      Iterator<Call> copy = all.tailMap(offset).values().iterator();
+      for (Call call : block) {
+        Call copied = copy.hasNext() ? copy.next() : null;
+        if (copied == null || !copied.method().equals(call.method())) return;
+        cleaning.add(copied);
+      }
+    }
+
     /** An agent, such as one for coverage, moves the offsets but keeps the lines. */
     boolean cleansUpAt(StackWalker.StackFrame frame) {
       List<Call> ofLine =
@@ -121,12 +133,12 @@ final class FinallyBlocks {
       int end = rethrow(instructions.tailMap(start, true));
       List<Call> block = List.copyOf(calls.all().subMap(start, end).values());
       calls.cleaning().addAll(block);
-      List<Call> after =
-          List.copyOf(calls.all().tailMap(code.labelToBci(handler.tryEnd())).values());
-      for (int index = 0;
-          index < Math.min(block.size(), after.size())
-              && block.get(index).method().equals(after.get(index).method());
-          index++) calls.cleaning().add(after.get(index));
+      int rangeEnd = code.labelToBci(handler.tryEnd());
+      calls.addCopy(block, rangeEnd);
+      for (Instruction each :
+          instructions.subMap(code.labelToBci(handler.tryStart()), rangeEnd).values())
+        if (each instanceof BranchInstruction jump && code.labelToBci(jump.target()) > end)
+          calls.addCopy(block, code.labelToBci(jump.target()));
     }
     return calls;
   }

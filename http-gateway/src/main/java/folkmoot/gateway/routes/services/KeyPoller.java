@@ -128,7 +128,7 @@ public final class KeyPoller {
     if (!places.tryAcquire()) return request.busy("waiting_requests");
     // The place is free before the request goes on, since it may have to wait again.
     CompletableFuture<Boolean> left = new CompletableFuture<>();
-    left.thenRun(places::release);
+    var _ = left.thenRun(places::release);
     return poll(
             request,
             key,
