@@ -212,7 +212,7 @@ class WorkflowToolsIT {
           .contains("invalid_schedule");
     assertThat(http("PUT", "schedules/yearly", schedule.replace("report", "count")))
         .startsWith("400")
-        .contains("does not fit Integer");
+        .contains("an Instant", "Integer");
     assertThat(http("PUT", "schedules/yearly", schedule)).startsWith("200");
     assertThat(http("GET", "schedules/yearly", "")).contains("'cron':'0 2 1 1 *'", "'next':");
     assertThat(moot(0, "workflow schedules web")).contains("yearly", "01-01T01:00:00Z");
@@ -229,6 +229,7 @@ class WorkflowToolsIT {
     assertThat(moot(0, "workflow show cli order ann"))
         .startsWith("waits for charge, attempt 1, last error ")
         .contains("503", "'down'");
+    assertThat(moot(4, "workflow rewind cli order ann --to 1")).contains("is open");
     moot(0, "workflow retry cli order ann");
     awaitText("workflow show cli order ann", "attempt 2");
     assertThat(moot(2, "workflow resolve cli order ann --path 1 --as {}")).contains("cannot read");

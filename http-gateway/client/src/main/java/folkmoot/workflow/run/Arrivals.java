@@ -9,6 +9,7 @@ import folkmoot.workflow.WorkflowType;
 import folkmoot.workflow.run.Entry.End;
 import folkmoot.workflow.run.Entry.Kind;
 import folkmoot.workflow.run.RunRefusal.Reason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,10 +27,7 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
   boolean take(RunCommand command) {
     return switch (command) {
       case RunCommand.StartRun start -> start(inputOfClient(start.input()), null);
-      case RunCommand.CheckInput check -> {
-        inputOfClient(check.input());
-        yield false;
-      }
+      case RunCommand.CheckSchedule _ -> checkSchedule();
       case RunCommand.StartChild start ->
           start(valid(start.input(), type.inputClass(), "The input"), start.parent());
       case RunCommand.SignalRun signal -> signal(signal);
@@ -69,6 +67,13 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
           Reason.INVALID_VALUE,
           "The input is missing: " + type + " takes " + type.inputClass().getSimpleName());
     return valid(json, type.inputClass(), "The input");
+  }
+
+  private boolean checkSchedule() {
+    if (type.inputClass() == Instant.class) return false;
+    throw new RunRefusal(
+        Reason.INVALID_SCHEDULE,
+        "A schedule gives each run an Instant, but " + type + " takes " + type.inputClass().getSimpleName());
   }
 
   private boolean isOpen() {
@@ -206,8 +211,6 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
     List<Entry> dropped = draft.run().from(String.valueOf(path));
     if (dropped.isEmpty())
       throw new RunRefusal(Reason.NO_SUCH_STEP, "The journal has no entry at this path");
-    Kind first = draft.journal.get(path).kind();
-    dropped.forEach(entry -> requireDroppable(entry, first));
     List<Run.Signal> received = new ArrayList<>();
     for (Entry entry : dropped) {
       if (entry.hasSignal()) received.add(new Run.Signal(entry.label(), entry.value(), entry.at()));
@@ -216,21 +219,6 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
     received.sort(Comparator.comparingLong(Run.Signal::at));
     draft.signals.addAll(0, received);
     return noteRepair(path, "rewound");
-  }
-
-  private static void requireDroppable(Entry entry, Kind first) {
-    String call = entry.call() + " at " + entry.path();
-    if (entry.waits() && entry.kind().isStep())
-      throw new RunRefusal(
-          Reason.STEP_OPEN, "The step " + call + " is open: await or resolve it first");
-    if (entry.hasFoldedSignals())
-      throw new RunRefusal(
-          Reason.UNSAFE_REWIND,
-          "The finished rounds of the " + call + " have received signals, which would be lost");
-    if (entry.kind() == Kind.UNDO && entry.end() == End.SUCCEEDED && first != Kind.UNDO)
-      throw new RunRefusal(
-          Reason.UNSAFE_REWIND,
-          "The " + call + " has run, and the code would go on as if its step still held");
   }
 
   private boolean resolve(RunCommand.ResolveStep resolve) {

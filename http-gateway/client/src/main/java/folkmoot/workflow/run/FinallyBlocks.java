@@ -9,8 +9,9 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.CodeAttribute;
-import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
@@ -18,48 +19,50 @@ import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /**
- * Tells whether the code of a workflow is in a {@code finally} block, which a cancellation must not
- * cut short. Only the class file shows that: a compiler makes the block a handler that throws its
- * exception again, and puts a copy of it wherever the code leaves the protected range. The closing
- * of a resource has the same form.
+ * Tells whether the code of a workflow cleans up, which a cancellation must not cut short: it is in
+ * a {@code finally} block, or closes a resource. Only the class file shows that. A compiler makes
+ * the block a handler that throws its exception again, and puts a copy of it wherever the code
+ * leaves the protected range.
  */
 final class FinallyBlocks {
-  private record Call(int offset, int line, String method) {}
+  /** Has what an instruction shares with its copies: its line, and a member or a constant. */
+  private record Use(int line, Object operand) {}
 
-  /** Has the calls of one method by their offsets, and those among them that clean up. */
-  private record Calls(NavigableMap<Integer, Call> all, Set<Call> cleaning) {
-    /** Adds the calls from an offset on, as far as they are those of a block. */
-    void addCopy(List<Call> block, int offset) {
-      Iterator<Call> copy = all.tailMap(offset).values().iterator();
-      for (Call call : block) {
-        Call copied = copy.hasNext() ? copy.next() : null;
-        if (copied == null || !copied.method().equals(call.method())) return;
-        cleaning.add(copied);
-      }
-    }
-
+  /** Has the uses of one method by their offsets, and the offsets of those that clean up. */
+  private record Uses(NavigableMap<Integer, Use> all, Set<Integer> cleaning) {
     /** An agent, such as one for coverage, moves the offsets but keeps the lines. */
     boolean cleansUpAt(StackWalker.StackFrame frame) {
-      List<Call> ofLine =
-          all.values().stream().filter(call -> call.line() == frame.getLineNumber()).toList();
+      List<Integer> ofLine =
+          all.keySet().stream().filter(at -> all.get(at).line() == frame.getLineNumber()).toList();
       return (!ofLine.isEmpty() && cleaning.containsAll(ofLine))
-          || cleaning.contains(all.get(frame.getByteCodeIndex()));
+          || cleaning.contains(frame.getByteCodeIndex());
+    }
+
+    /** Adds a block and its copies, which begin at offsets that it does not protect. */
+    void addCopies(List<Use> block, IntPredicate isProtected) {
+      List<Integer> offsets = List.copyOf(all.keySet());
+      List<Use> uses = List.copyOf(all.values());
+      for (int first = 0; first < uses.size() && first + block.size() <= uses.size(); first++)
+        if (uses.subList(first, first + block.size()).equals(block)
+            && !isProtected.test(offsets.get(first)))
+          cleaning.addAll(offsets.subList(first, first + block.size()));
     }
   }
 
   /** It has only methods with handlers, by their names and descriptors. */
-  private static final ClassValue<Map<String, Calls>> METHODS =
+  private static final ClassValue<Map<String, Uses>> METHODS =
       new ClassValue<>() {
         @Override
-        protected Map<String, Calls> computeValue(Class<?> type) {
+        protected Map<String, Uses> computeValue(Class<?> type) {
           return methodsOf(type);
         }
       };
@@ -85,16 +88,16 @@ final class FinallyBlocks {
   }
 
   private static boolean cleansUp(StackWalker.StackFrame frame) {
-    Calls calls =
+    Uses uses =
         METHODS.get(frame.getDeclaringClass()).get(frame.getMethodName() + frame.getDescriptor());
-    return calls != null && calls.cleansUpAt(frame);
+    return uses != null && uses.cleansUpAt(frame);
   }
 
   /** A class that was generated, such as a proxy, has no file. */
-  private static Map<String, Calls> methodsOf(Class<?> type) {
+  private static Map<String, Uses> methodsOf(Class<?> type) {
     try (InputStream file =
         type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      Map<String, Calls> methods = new HashMap<>();
+      Map<String, Uses> methods = new HashMap<>();
       if (file == null) return methods;
       for (MethodModel method : ClassFile.of().parse(file.readAllBytes()).methods())
         method
@@ -103,44 +106,46 @@ final class FinallyBlocks {
             .ifPresent(code ->
                 methods.put(
                     method.methodName().stringValue() + method.methodType().stringValue(),
-                    callsOf(code)));
+                    usesOf(code)));
       return methods;
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  private static Calls callsOf(CodeAttribute code) {
+  private static Uses usesOf(CodeAttribute code) {
     NavigableMap<Integer, Instruction> instructions = new TreeMap<>();
-    Calls calls = new Calls(new TreeMap<>(), new HashSet<>());
+    Uses uses = new Uses(new TreeMap<>(), new HashSet<>());
     int offset = 0;
     int line = -1;
     for (CodeElement element : code) {
       if (element instanceof LineNumber number) line = number.line();
-      if (element instanceof InvokeInstruction call)
-        calls.all().put(offset, new Call(offset, line, call.name().stringValue()));
-      if (element instanceof Instruction instruction) {
-        instructions.put(offset, instruction);
-        offset += instruction.sizeInBytes();
-      }
+      if (!(element instanceof Instruction instruction)) continue;
+      instructions.put(offset, instruction);
+      Object operand =
+          switch (instruction) {
+            case InvokeInstruction call -> call.method();
+            case FieldInstruction field -> field.field();
+            case ConstantInstruction constant -> constant.constantValue();
+            default -> null;
+          };
+      if (operand != null) uses.all().put(offset, new Use(line, operand));
+      if (instruction instanceof InvokeInstruction call && call.name().equalsString("close"))
+        uses.cleaning().add(offset);
+      offset += instruction.sizeInBytes();
     }
-    for (ExceptionCatch handler : code.exceptionHandlers()) {
-      if (handler
-          .catchType()
-          .filter(as -> !as.name().equalsString("java/lang/Throwable"))
-          .isPresent()) continue;
-      int start = code.labelToBci(handler.handler());
-      int end = rethrow(instructions.tailMap(start, true));
-      List<Call> block = List.copyOf(calls.all().subMap(start, end).values());
-      calls.cleaning().addAll(block);
-      int rangeEnd = code.labelToBci(handler.tryEnd());
-      calls.addCopy(block, rangeEnd);
-      for (Instruction each :
-          instructions.subMap(code.labelToBci(handler.tryStart()), rangeEnd).values())
-        if (each instanceof BranchInstruction jump && code.labelToBci(jump.target()) > end)
-          calls.addCopy(block, code.labelToBci(jump.target()));
-    }
-    return calls;
+    code.exceptionHandlers().stream()
+        .filter(range -> range.catchType().isEmpty())
+        .collect(Collectors.groupingBy(range -> code.labelToBci(range.handler())))
+        .forEach((start, ranges) ->
+            uses.addCopies(
+                List.copyOf(uses.all().subMap(start, rethrow(instructions.tailMap(start, true))).values()),
+                at -> ranges.stream().anyMatch(range -> protects(code, range, at))));
+    return uses;
+  }
+
+  private static boolean protects(CodeAttribute code, ExceptionCatch range, int offset) {
+    return code.labelToBci(range.tryStart()) <= offset && offset < code.labelToBci(range.tryEnd());
   }
 
   /** Returns where a handler throws its exception again, or its start if it does not. */

@@ -37,6 +37,7 @@ final class Replay implements WorkflowContext {
   private final Steps steps;
   private final RunValues values;
   private Branch branch;
+  private Throwable lastFailure;
 
   private Replay(
       WorkflowType<?, ?> type,
@@ -144,10 +145,14 @@ final class Replay implements WorkflowContext {
       throw unwind;
     } catch (StepRejected | StepUnknown | RunCancelled failure) {
       if (!recorder.isClosed()) throw failure;
+      lastFailure = failure;
     } catch (Throwable bug) {
       if (!recorder.isClosed())
         throw recorder.stick(Problem.CODE_FAILED, branch.nextPath(), describe(bug));
+      lastFailure = bug;
     }
+    // If a resource waits while a failure leaves its block, Java suppresses the error of that wait.
+    if (lastFailure == null || Stream.of(lastFailure.getSuppressed()).noneMatch(Unwind.class::isInstance))
     recorder.warn(
         "its code catches the error by which a call waits: catch Exception, not Throwable or Error");
     throw recorder.await();
@@ -182,9 +187,11 @@ final class Replay implements WorkflowContext {
     String path = branch.nextPath();
     try {
       return work.get();
-    } catch (StepRejected | StepUnknown failure) {
+    } catch (StepRejected | StepUnknown | RunCancelled failure) {
+      lastFailure = failure;
       throw failure;
     } catch (RuntimeException wrong) {
+      if (wrong instanceof RunValues.TooLarge) steps.throwIfCancelled(branch);
       String text =
           wrong instanceof IllegalArgumentException
               ? String.valueOf(wrong.getMessage())

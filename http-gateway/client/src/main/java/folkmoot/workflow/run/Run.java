@@ -107,10 +107,31 @@ public record Run(
     return phase.name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the entries that a rewind to a path drops. */
+  /**
+   * Returns the entries that a rewind to a path drops.
+   *
+   * @throws RunRefusal if one of them must stay
+   */
   public List<Entry> from(String path) {
-    return journal.stream().anyMatch(entry -> entry.path().equals(path))
-        ? journal.stream().filter(entry -> Paths.isFrom(path, entry.path())).toList()
-        : List.of();
+    Entry first = journal.stream().filter(entry -> entry.path().equals(path)).findFirst().orElse(null);
+    if (first == null) return List.of();
+    List<Entry> dropped = journal.stream().filter(entry -> Paths.isFrom(path, entry.path())).toList();
+    dropped.forEach(entry -> requireDroppable(entry, first.kind()));
+    return dropped;
+  }
+
+  private static void requireDroppable(Entry entry, Entry.Kind first) {
+    String call = entry.call() + " at " + entry.path();
+    if (entry.waits() && entry.kind().isStep())
+      throw new RunRefusal(
+          RunRefusal.Reason.STEP_OPEN, "The step " + call + " is open: await or resolve it first");
+    if (entry.hasFoldedSignals())
+      throw new RunRefusal(
+          RunRefusal.Reason.UNSAFE_REWIND,
+          "The finished rounds of the " + call + " have received signals, which would be lost");
+    if (entry.kind() == Entry.Kind.UNDO && entry.end() == Entry.End.SUCCEEDED && first != Entry.Kind.UNDO)
+      throw new RunRefusal(
+          RunRefusal.Reason.UNSAFE_REWIND,
+          "The " + call + " has run, and the code would go on as if its step still held");
   }
 }

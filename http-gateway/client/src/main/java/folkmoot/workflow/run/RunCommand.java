@@ -26,8 +26,8 @@ public sealed interface RunCommand {
   /** Does the same with a termination. */
   record TerminateChild(long ticket) implements Inner {}
 
-  /** Is refused if a run could not start with this input. It changes nothing. */
-  record CheckInput(Json input) implements Inner {}
+  /** Is refused unless the input of the type is an instant. It changes nothing. */
+  record CheckSchedule() implements Inner {}
 
   /** Carries the answer to the call with this ticket. */
   record Answered(long ticket) implements Inner, Schedule.Command {}

@@ -49,6 +49,10 @@ public final class RunRefusal extends RuntimeException {
     this.reason = reason;
   }
 
+  public Reason reason() {
+    return reason;
+  }
+
   <S> Effect<S, Void> effect() {
     return Effect.reject(reason.code(), getMessage());
   }

@@ -15,6 +15,7 @@ import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.workflow.RunInfo;
 import folkmoot.workflow.run.Run;
 import folkmoot.workflow.run.RunCommand;
+import folkmoot.workflow.run.RunRefusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -286,10 +287,7 @@ record RunRoute(RunCalls calls, KeyPoller poller) {
     return calls.onSuccess(
         read(run),
         found -> {
-          JsonWriter dropped =
-              new JsonWriter(256)
-                  .objects(
-                      "dropped", RunAnswers.entries(runOf(RunCalls.fieldsOf(found)).from(path)));
+          JsonWriter dropped = dropped(runOf(RunCalls.fieldsOf(found)), path);
           return isDryRun
               ? calls.answer(found, dropped)
               : calls.command(
@@ -298,6 +296,14 @@ record RunRoute(RunCalls calls, KeyPoller poller) {
                   new JsonWriter(80).field("path", path),
                   taken -> calls.answer(taken, dropped));
         });
+  }
+
+  private static JsonWriter dropped(Run run, String path) throws BadRequest {
+    try {
+      return new JsonWriter(256).objects("dropped", RunAnswers.entries(run.from(path)));
+    } catch (RunRefusal refusal) {
+      throw new BadRequest(refusal.reason().status(), refusal.getMessage(), refusal.reason().code());
+    }
   }
 
   private CompletionStage<HttpResponse> resolve(EntityId run, Map<String, byte[]> fields)

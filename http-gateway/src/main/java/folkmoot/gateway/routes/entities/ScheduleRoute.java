@@ -9,7 +9,6 @@ import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.workflow.run.RunCommand;
 import folkmoot.workflow.run.Schedule;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +48,8 @@ record ScheduleRoute(RunCalls calls) {
     // Only the code of the type knows whether it takes an instant.
     return calls.command(
         EntityRoute.entity(type, schedule.id()),
-        RunCommand.CheckInput.class,
-        new JsonWriter(40).field("input", Instant.EPOCH.toString()),
+        RunCommand.CheckSchedule.class,
+        new JsonWriter(2),
         _ -> calls.command(schedule, Schedule.SetSchedule.class, command));
   }
 

@@ -3,6 +3,7 @@ package folkmoot.testkit.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.workflow.RunInfo;
+import folkmoot.workflow.StepRejected;
 import folkmoot.workflow.WorkflowContext;
 import folkmoot.workflow.WorkflowType;
 import java.time.Duration;
@@ -54,6 +55,60 @@ class CancellationsTest extends Flows {
                   return flow.run(WORK, "never");
                 }))
         .containsExactly(expected.split(" "));
+  }
+
+  /** The compiler protects no range that is empty, such as that before these copies. */
+  @ParameterizedTest
+  @CsvSource({"work, work first second", "first, work first second", "no, first second"})
+  void aCleanupIsWholeOnEachWayOutOfItsBlock(String step, String expected) {
+    assertThat(
+            effectsIfCancelledDuring(
+                step,
+                (flow, _) -> {
+                  try {
+                    if (flow.run(WORK, step.equals("no") ? step : "work") == null) return "";
+                  } catch (StepRejected _) {
+                    // The run goes on.
+                  } finally {
+                    flow.run(WORK, "first");
+                    flow.run(WORK, "second");
+                  }
+                  return flow.run(WORK, "second");
+                }))
+        .containsExactly(expected.split(" "));
+  }
+
+  @Test
+  void aResourceMayWaitWhileAFailureLeavesItsBlock() {
+    var run =
+        start(
+            type((flow, _) -> {
+              try (var _ = new Lease(flow)) {
+                flow.run(WORK, "no");
+              } catch (StepRejected _) {
+                // The run goes on.
+              }
+              try (var _ = new Lease(flow)) {
+                return "" + flow.receive(Go.class);
+              }
+            }));
+    cluster.await(run.cancel());
+    assertThat(failure(run.result(SOON)).code()).isEqualTo("run_cancelled");
+    assertThat(effects()).containsExactly("close", "close");
+  }
+
+  @Test
+  void aRunWhoseValueIsTooLargeStillRunsItsUndos() {
+    var run =
+        start(
+            type((flow, _) -> {
+              flow.onFailure(WORK, "undo");
+              return flow.run(WORK, "x".repeat(40_000));
+            }));
+    stuck(run, "too_large");
+    cluster.await(run.cancel());
+    assertThat(failure(run.result(SOON)).code()).isEqualTo("run_cancelled");
+    assertThat(effects()).containsExactly("undo");
   }
 
   @Test
