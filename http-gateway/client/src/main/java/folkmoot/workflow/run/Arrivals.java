@@ -73,7 +73,10 @@ record Arrivals(WorkflowType<?, ?> type, Draft draft, EntityContext<?> context, 
     if (type.inputClass() == Instant.class) return false;
     throw new RunRefusal(
         Reason.INVALID_SCHEDULE,
-        "A schedule gives each run an Instant, but " + type + " takes " + type.inputClass().getSimpleName());
+        "A schedule gives each run an Instant, but "
+            + type
+            + " takes "
+            + type.inputClass().getSimpleName());
   }
 
   private boolean isOpen() {

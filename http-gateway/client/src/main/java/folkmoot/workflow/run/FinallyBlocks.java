@@ -12,9 +12,11 @@ import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.util.HashMap;
@@ -127,6 +129,9 @@ final class FinallyBlocks {
             case InvokeInstruction call -> call.method();
             case FieldInstruction field -> field.field();
             case ConstantInstruction constant -> constant.constantValue();
+            // These are the parts of a concatenated text. Each copy has lambdas of its own.
+            case InvokeDynamicInstruction call ->
+                call.bootstrapArgs().stream().filter(String.class::isInstance).toList();
             default -> null;
           };
       if (operand != null) uses.all().put(offset, new Use(line, operand));
@@ -139,7 +144,8 @@ final class FinallyBlocks {
         .collect(Collectors.groupingBy(range -> code.labelToBci(range.handler())))
         .forEach((start, ranges) ->
             uses.addCopies(
-                List.copyOf(uses.all().subMap(start, rethrow(instructions.tailMap(start, true))).values()),
+                List.copyOf(
+                    uses.all().subMap(start, endOf(instructions.tailMap(start, true))).values()),
                 at -> ranges.stream().anyMatch(range -> protects(code, range, at))));
     return uses;
   }
@@ -148,13 +154,21 @@ final class FinallyBlocks {
     return code.labelToBci(range.tryStart()) <= offset && offset < code.labelToBci(range.tryEnd());
   }
 
-  /** Returns where a handler throws its exception again, or its start if it does not. */
-  private static int rethrow(NavigableMap<Integer, Instruction> handler) {
+  /**
+   * Returns where a handler throws its exception again, or else where it first leaves the method.
+   */
+  private static int endOf(NavigableMap<Integer, Instruction> handler) {
     if (handler.firstEntry().getValue() instanceof StoreInstruction caught)
       for (Map.Entry<Integer, Instruction> each : handler.entrySet())
         if (each.getValue() instanceof ThrowInstruction
             && handler.lowerEntry(each.getKey()).getValue() instanceof LoadInstruction thrown
             && thrown.slot() == caught.slot()) return each.getKey();
-    return handler.firstKey();
+    return handler.entrySet().stream()
+        .filter(each ->
+            each.getValue() instanceof ThrowInstruction
+                || each.getValue() instanceof ReturnInstruction)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(handler.firstKey());
   }
 }

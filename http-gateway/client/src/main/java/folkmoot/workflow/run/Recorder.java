@@ -26,7 +26,10 @@ final class Recorder {
   /** A run of this size begins nothing. The rest of its record is left for an answer. */
   static final int MOST_BYTES = 90 << 10;
 
-  /** A run that is too large must still be able to take a cancellation, and to run its undos. While a step is open, its answer needs that room. */
+  /**
+   * A run that is too large must still be able to take a cancellation, and to run its undos. While
+   * a step is open, its answer needs that room.
+   */
   private static final int MOST_BYTES_IF_CANCELLED = 124 << 10;
 
   /** Further activities of a run wait until one of these has ended. */
@@ -142,7 +145,8 @@ final class Recorder {
   void admit(Entry call, Json input) {
     boolean hasReserve =
         draft.isCancelled
-            && draft.journal.values().stream().noneMatch(open -> open.waits() && open.kind().isStep());
+            && draft.journal.values().stream()
+                .noneMatch(open -> open.waits() && open.kind().isStep());
     int mostBytes = hasReserve ? MOST_BYTES_IF_CANCELLED : MOST_BYTES;
     if (bytes >= mostBytes)
       throw stick(

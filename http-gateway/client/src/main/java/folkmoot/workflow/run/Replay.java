@@ -152,9 +152,10 @@ final class Replay implements WorkflowContext {
       lastFailure = bug;
     }
     // If a resource waits while a failure leaves its block, Java suppresses the error of that wait.
-    if (lastFailure == null || Stream.of(lastFailure.getSuppressed()).noneMatch(Unwind.class::isInstance))
-    recorder.warn(
-        "its code catches the error by which a call waits: catch Exception, not Throwable or Error");
+    if (lastFailure == null
+        || Stream.of(lastFailure.getSuppressed()).noneMatch(Unwind.class::isInstance))
+      recorder.warn(
+          "its code catches the error by which a call waits: catch Exception, not Throwable or Error");
     throw recorder.await();
   }
 

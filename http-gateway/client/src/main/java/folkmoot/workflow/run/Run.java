@@ -113,9 +113,11 @@ public record Run(
    * @throws RunRefusal if one of them must stay
    */
   public List<Entry> from(String path) {
-    Entry first = journal.stream().filter(entry -> entry.path().equals(path)).findFirst().orElse(null);
+    Entry first =
+        journal.stream().filter(entry -> entry.path().equals(path)).findFirst().orElse(null);
     if (first == null) return List.of();
-    List<Entry> dropped = journal.stream().filter(entry -> Paths.isFrom(path, entry.path())).toList();
+    List<Entry> dropped =
+        journal.stream().filter(entry -> Paths.isFrom(path, entry.path())).toList();
     dropped.forEach(entry -> requireDroppable(entry, first.kind()));
     return dropped;
   }
@@ -129,7 +131,9 @@ public record Run(
       throw new RunRefusal(
           RunRefusal.Reason.UNSAFE_REWIND,
           "The finished rounds of the " + call + " have received signals, which would be lost");
-    if (entry.kind() == Entry.Kind.UNDO && entry.end() == Entry.End.SUCCEEDED && first != Entry.Kind.UNDO)
+    if (entry.kind() == Entry.Kind.UNDO
+        && entry.end() == Entry.End.SUCCEEDED
+        && first != Entry.Kind.UNDO)
       throw new RunRefusal(
           RunRefusal.Reason.UNSAFE_REWIND,
           "The " + call + " has run, and the code would go on as if its step still held");

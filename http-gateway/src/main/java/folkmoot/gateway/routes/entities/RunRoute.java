@@ -302,7 +302,8 @@ record RunRoute(RunCalls calls, KeyPoller poller) {
     try {
       return new JsonWriter(256).objects("dropped", RunAnswers.entries(run.from(path)));
     } catch (RunRefusal refusal) {
-      throw new BadRequest(refusal.reason().status(), refusal.getMessage(), refusal.reason().code());
+      throw new BadRequest(
+          refusal.reason().status(), refusal.getMessage(), refusal.reason().code());
     }
   }
 

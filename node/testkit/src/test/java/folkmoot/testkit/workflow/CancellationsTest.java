@@ -79,6 +79,24 @@ class CancellationsTest extends Flows {
   }
 
   @Test
+  @SuppressWarnings({"finally", "Finally"}) // Such a block has no end that throws again.
+  void aCleanupMayEndWithAFailureOfItsOwn() {
+    broken.add("work");
+    var run =
+        start(
+            type((flow, _) -> {
+              try {
+                flow.run(WORK, "work");
+              } finally {
+                throw new StepRejected(flow.run(WORK, "cleanup"), "");
+              }
+            }));
+    cluster.await(run.cancel());
+    broken.clear();
+    assertThat(failure(run.result(SOON)).reason()).isEqualTo("CLEANUP");
+  }
+
+  @Test
   void aResourceMayWaitWhileAFailureLeavesItsBlock() {
     var run =
         start(
