@@ -672,6 +672,14 @@ class EntityRepairsTest {
       assertRepairable(keyspace, "newer", "no_entity_host", "{'status':'old','ends':0}");
       assertRepairable(keyspace, "changed", "handler_failed", "5");
     }
+    // The long pause of the call has outlasted the restart, unless that came before it was stored.
+    JsonNode renamed =
+        await(
+            "raft",
+            "entities/job/renamed?details=true",
+            details ->
+                details.at("/calls/0/waitsFor").asText().matches("its (next|participant).*"));
+    send("raft", "POST calls/" + renamed.at("/calls/0/id").asText() + "/retry", "");
     awaitDetails("raft", "renamed", "/calls/0/waitsFor", "its participant: it is missing");
     awaitDetails("pbft", "no-worker", "/calls/0/waitsFor", "its activity: the host has no worker");
     // The slow call is as old as the others, and their host has taken them all at the same time.
