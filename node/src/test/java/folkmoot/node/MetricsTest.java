@@ -89,7 +89,7 @@ class MetricsTest {
     // These nodes have no participants; ParticipantClientTest has one.
     promised.removeIf(each -> each.startsWith("folkmoot_participant_"));
     // They have no type of entities either; EntitiesTest has some.
-    promised.removeIf(each -> each.startsWith("folkmoot_entities_") && !each.contains("parked"));
+    promised.removeIf(each -> each.matches("folkmoot_entities_(?!.*parked|stuck_runs).*"));
     // Nor do they have activities; EntityRepairsTest has one.
     promised.removeIf(each -> each.startsWith("folkmoot_activity_"));
     Poll.untilAsserted(() -> {
