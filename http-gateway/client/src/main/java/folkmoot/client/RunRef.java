@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -67,20 +66,16 @@ record RunRef<I, R>(
   @Override
   public CompletableFuture<R> result(Duration timeout) {
     AtomicReference<Run> last = new AtomicReference<>();
-    return entity
-        .await(
+    CompletableFuture<Run> ended =
+        entity.await(
             run -> {
               last.set(run);
               return run.phase().hasEnded();
             },
-            timeout)
-        .exceptionallyCompose(failed -> {
-          Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
-          return CompletableFuture.failedFuture(
-              cause instanceof FolkmootException ours && ours.code().equals("timeout")
-                  ? notEnded(last.get(), timeout)
-                  : cause);
-        })
+            timeout);
+    return Runs.reworded(
+            ended,
+            failure -> failure.code().equals("timeout") ? notEnded(last.get(), timeout) : failure)
         .thenApply(this::resultOf);
   }
 

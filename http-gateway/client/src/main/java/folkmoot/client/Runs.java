@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Turns the calls about entities into those about workflows. The test kit uses it, too. */
 @SuppressWarnings("exports") // Only the node and the test kit use it, and they are no modules.
@@ -38,15 +39,19 @@ public final class Runs {
   /** Sends a command to a run or a schedule, whose rejections are errors with their own codes. */
   public static CompletableFuture<Void> ask(Supplier<CompletableFuture<Void>> command) {
     try {
-      return fitting(command)
-          .exceptionallyCompose(failed -> {
-            Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
-            return CompletableFuture.failedFuture(
-                cause instanceof FolkmootException ours ? ours.ofRun() : cause);
-          });
+      return reworded(fitting(command), FolkmootException::ofRun);
     } catch (FolkmootException unfit) {
       return CompletableFuture.failedFuture(unfit);
     }
+  }
+
+  static <T> CompletableFuture<T> reworded(
+      CompletableFuture<T> call, UnaryOperator<FolkmootException> words) {
+    return call.exceptionallyCompose(failed -> {
+      Throwable cause = failed instanceof CompletionException ? failed.getCause() : failed;
+      return CompletableFuture.failedFuture(
+          cause instanceof FolkmootException ours ? words.apply(ours) : cause);
+    });
   }
 
   static <T> T fitting(Supplier<T> mapping) {
